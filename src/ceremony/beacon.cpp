@@ -105,7 +105,7 @@ base::Result<Ending> ending_for(const Record& record, base::ByteView value) {
 void check_beacon(const Record& record, const BeaconEvidence& evidence,
                   prover::tools::audit::Report& report) {
   const std::optional<base::Bytes>& known = evidence.value;
-  const prover::tools::audit::File file{kRecordFile, {}};
+  const prover::tools::audit::AuditedFile file{kRecordFile, {}};
   const Ending& ending = *record.ending()->as<Ending>();
   const Announcement* const announced = announcement_of(record);
   if (const auto fault = find_unannounced(record)) {

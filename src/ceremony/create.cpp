@@ -23,7 +23,7 @@ using turns::Hosting;
 // While this private file exists without a record, all else in both folders is from create().
 constexpr const char* kCreatingFile = "creating";
 
-const Hosting& hosting_for(const Plan& plan) {
+const Hosting& hosting_for(const CeremonyPlan& plan) {
   return prover::engine::implementation_for<Hosting>(plan.curve);
 }
 
@@ -59,7 +59,7 @@ base::Status check_folder(const fs::path& folder) {
   return {};
 }
 
-base::Status check_circuits(const Plan& plan) {
+base::Status check_circuits(const CeremonyPlan& plan) {
   if (plan.circuits.size() > kMaxCircuits) {
     return base::Error{base::ErrorCode::too_large, fmt::format("{} circuits, want at most {}",
                                                                plan.circuits.size(), kMaxCircuits)};
@@ -97,7 +97,7 @@ base::Status check_circuits(const Plan& plan) {
 // Writes the files of a new ceremony into its public folder.
 class FirstFiles {
  public:
-  FirstFiles(const Plan& plan, fs::path folder, const prover::Job& job)
+  FirstFiles(const CeremonyPlan& plan, fs::path folder, const prover::Job& job)
       : plan_(plan), folder_(std::move(folder)), job_(job) {}
 
   base::Status write(Beginning& beginning) const {
@@ -114,7 +114,7 @@ class FirstFiles {
  private:
   base::Status write_circuit(Beginning& beginning, std::size_t index) const {
     const FileNames names(beginning, index);
-    Circuit& circuit = beginning.circuits[index];
+    Track& circuit = beginning.circuits[index];
     const prover::tools::CurveTools& tools = tools_of(hosting_for(plan_));
     ZKP_TRY(auto file, base::NewFile::create(folder_ / names.after(0)));
     const base::Append append = [&](base::ByteView bytes) { return file.append(bytes); };
@@ -139,12 +139,12 @@ class FirstFiles {
     return digest;
   }
 
-  const Plan& plan_;
+  const CeremonyPlan& plan_;
   const fs::path folder_;
   const prover::Job& job_;
 };
 
-base::Status fill_folders(const Plan& plan, const fs::path& folder, base::Time now,
+base::Status fill_folders(const CeremonyPlan& plan, const fs::path& folder, base::Time now,
                           const prover::Job& job) {
   const fs::path public_path = folder / Folder::kPublic, private_path = folder / Folder::kPrivate;
   // This file has no content, so it needs no temporary name, which a kill could leave behind.
@@ -177,20 +177,20 @@ base::Status fill_folders(const Plan& plan, const fs::path& folder, base::Time n
 
 }  // namespace
 
-base::Status check_plan(const Plan& plan, const fs::path& folder) {
+base::Status check_plan(const CeremonyPlan& plan, const fs::path& folder) {
   ZKP_CHECK(check_folder(folder));
   ZKP_CHECK(check_text(plan.title, kMaxTitleBytes, "the title"));
   ZKP_CHECK(check_text(plan.description, kMaxDescriptionBytes, "the description"));
   return plan.ptau ? check_circuits(plan) : base::Status();
 }
 
-base::Result<prover::tools::audit::Report> audit_plan(const Plan& plan, bool trusts_powers,
+base::Result<prover::tools::audit::Report> audit_plan(const CeremonyPlan& plan, bool trusts_powers,
                                                       const prover::Job& job) {
   prover::tools::audit::Report report;
   if (!plan.ptau) return report;
   const prover::tools::CurveTools& tools = tools_of(hosting_for(plan));
   std::vector<prover::tools::audit::Finding> of_circuits;
-  for (const Plan::NamedCircuit& circuit : plan.circuits) {
+  for (const CeremonyPlan::NamedCircuit& circuit : plan.circuits) {
     ZKP_TRY(const auto found, tools.audit({.r1cs = circuit.r1cs}, {}, job));
     std::ranges::copy(found.findings, std::back_inserter(of_circuits));
   }
@@ -199,7 +199,7 @@ base::Result<prover::tools::audit::Report> audit_plan(const Plan& plan, bool tru
   return report;
 }
 
-base::Status create(const Plan& plan, const fs::path& folder, base::Time now,
+base::Status create(const CeremonyPlan& plan, const fs::path& folder, base::Time now,
                     const prover::Job& job) {
   std::error_code error;
   const bool is_new = fs::create_directories(folder, error);

@@ -21,7 +21,7 @@ class CeremonyFolder : public ::testing::Test {
  protected:
   CeremonyFolder() {
     const auto* hosting = hosting_of({.curve = "bn128"}).value();
-    const Plan plan{.title = "Powers", .curve = hosting->curve(), .power = 1};
+    const CeremonyPlan plan{.title = "Powers", .curve = hosting->curve(), .power = 1};
     ZKP_ASSERT(create(plan, path_, kTestTime, {prover::math::portable_kernels(), random_}).ok());
   }
 
@@ -41,7 +41,7 @@ class CeremonyFolder : public ::testing::Test {
 };
 
 TEST_F(CeremonyFolder, AKilledCreationCanBeRepeatedButOtherFilesStay) {
-  const Plan plan{
+  const CeremonyPlan plan{
       .title = "Again", .curve = hosting_of({.curve = "bn128"}).value()->curve(), .power = 1};
   const std::vector<std::pair<std::string, bool>> cases = {{"private/lock", true},
                                                            {"private/creating", true},

@@ -7,13 +7,13 @@
 namespace zkp::ceremony {
 namespace {
 
-using prover::tools::audit::File;
+using prover::tools::audit::AuditedFile;
 using prover::tools::audit::Report;
 using prover::tools::audit::Severity;
 
 using Contributions = std::vector<const Contribution*>;
 
-bool has_one_to(const Circuit& circuit, const Contributions& contributions) {
+bool has_one_to(const Track& circuit, const Contributions& contributions) {
   return std::ranges::count(contributions, circuit.name, &Contribution::circuit) > 0;
 }
 
@@ -29,7 +29,7 @@ Contributions trusted_contributions(const Record& record, const Evidence& eviden
     trusted.insert(trusted.end(), found.begin(), found.end());
     // A contributor whose upload was lost can have repeated it with another secret.
     const bool is_complete = std::ranges::all_of(
-        record.circuits(), [&](const Circuit& circuit) { return has_one_to(circuit, found); });
+        record.circuits(), [&](const Track& circuit) { return has_one_to(circuit, found); });
     const bool has_lost_one = std::ranges::any_of(receipt.sent, [&](const std::string& hash) {
       return std::ranges::count(found, hash, &Contribution::hash) == 0;
     });
@@ -50,7 +50,7 @@ Contributions trusted_contributions(const Record& record, const Evidence& eviden
 }
 
 // Returns the number of contributions in `key`, if it is a key of this circuit.
-std::optional<std::size_t> position_of(const File& key, const Circuit& circuit,
+std::optional<std::size_t> position_of(const AuditedFile& key, const Track& circuit,
                                        const Record& record) {
   const auto& turns = hosting_of(record.beginning()).value()->turns(Phase::key);
   const auto start = turns.start_of(key.bytes);
@@ -60,7 +60,7 @@ std::optional<std::size_t> position_of(const File& key, const Circuit& circuit,
 }
 
 // Returns whether `key` lists exactly the contributions that the record has before this one.
-bool is_input_of(const Contribution& next, const File& key, const Record& record) {
+bool is_input_of(const Contribution& next, const AuditedFile& key, const Record& record) {
   const std::size_t index = record.find_circuit(next.circuit).value();
   if (position_of(key, record.circuits()[index], record) != next.position - 1) return false;
   if (next.position == 1) return true;
@@ -72,7 +72,9 @@ bool is_input_of(const Contribution& next, const File& key, const Record& record
 // A secret protects a key only if it was applied to the key's own points.
 void check_input(const Contribution& trusted, const Record& record, const Evidence& evidence,
                  Report& report) {
-  const auto is_its_input = [&](const File& key) { return is_input_of(trusted, key, record); };
+  const auto is_its_input = [&](const AuditedFile& key) {
+    return is_input_of(trusted, key, record);
+  };
   if (!trusted.delta_g2.empty() || std::ranges::any_of(evidence.keys, is_its_input)) return;
   report.error("no_input_proof", {trusted.circuit, {}},
                describe(trusted) +
@@ -83,7 +85,7 @@ void check_input(const Contribution& trusted, const Record& record, const Eviden
 
 void check_protection(std::size_t index, const Contributions& trusted, const Record& record,
                       const Evidence& evidence, Report& report) {
-  const Circuit& circuit = record.circuits()[index];
+  const Track& circuit = record.circuits()[index];
   const auto& weak = report.weak_contributions[FileNames(record.beginning(), index).result()];
   bool is_protected = false;
   for (const Contribution* one : trusted) {
@@ -100,9 +102,9 @@ void check_protection(std::size_t index, const Contributions& trusted, const Rec
 // Somebody who gives --zkey without a use for it takes that key for the result.
 void check_purpose_of_keys(const Contributions& trusted, const Record& record,
                            const Evidence& evidence, Report& report) {
-  for (const File& key : evidence.keys) {
+  for (const AuditedFile& key : evidence.keys) {
     const auto may_be_for = [&](const Contribution* one) {
-      const Circuit& circuit = record.circuits()[record.find_circuit(one->circuit).value()];
+      const Track& circuit = record.circuits()[record.find_circuit(one->circuit).value()];
       const auto position = position_of(key, circuit, record);
       return position && *position < one->position &&
              (one->delta_g2.empty() || *position + 1 == one->position);

@@ -52,11 +52,11 @@ void list_hashes(const Record& record, Report& report) {
 
 }  // namespace
 
-base::Result<std::set<std::size_t>> find_circuits(const Beginning& beginning,
-                                                  std::span<const prover::tools::audit::File> own,
-                                                  const prover::Job& job, Report& report) {
+base::Result<std::set<std::size_t>> find_circuits(
+    const Beginning& beginning, std::span<const prover::tools::audit::AuditedFile> own,
+    const prover::Job& job, Report& report) {
   std::set<std::size_t> found;
-  for (const prover::tools::audit::File& file : own) {
+  for (const prover::tools::audit::AuditedFile& file : own) {
     ZKP_TRY(const FileDigest digest, digest_of(file.bytes, job));
     std::vector<std::string_view> names;
     for (std::size_t i = 0; i < beginning.circuits.size(); ++i) {
@@ -65,7 +65,7 @@ base::Result<std::set<std::size_t>> find_circuits(const Beginning& beginning,
       names.push_back(beginning.circuits[i].name);
     }
     const std::string stem = std::filesystem::path(file.name).stem().string();
-    const bool names_another = std::ranges::count(beginning.circuits, stem, &Circuit::name) > 0 &&
+    const bool names_another = std::ranges::count(beginning.circuits, stem, &Track::name) > 0 &&
                                std::ranges::count(names, stem) == 0;
     if (!names.empty() && names_another) {
       report.error("wrong_circuit", file,

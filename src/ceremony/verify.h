@@ -15,12 +15,12 @@ namespace zkp::ceremony {
 struct Evidence {
   struct NamedReceipt {
     std::string name;
-    Receipt receipt;
+    TurnReceipt receipt;
   };
   std::vector<NamedReceipt> receipts = {};
-  std::vector<prover::tools::audit::File> circuits = {};
-  std::vector<prover::tools::audit::File> keys = {};  // Contributors have received these.
-  std::optional<prover::tools::audit::File> ptau = {};
+  std::vector<prover::tools::audit::AuditedFile> circuits = {};
+  std::vector<prover::tools::audit::AuditedFile> keys = {};  // Contributors have received these.
+  std::optional<prover::tools::audit::AuditedFile> ptau = {};
   std::optional<base::Bytes> beacon = {};
   bool trusts_powers = false;  // If true, the powers that phase 2 starts from are not verified.
 };
@@ -39,9 +39,8 @@ base::Result<prover::tools::audit::Report> verify(Question question, const Recor
                                                   const Evidence& evidence, const prover::Job& job);
 
 // Reports each of these circuits that the ceremony is not for. Returns the indices of the others.
-base::Result<std::set<std::size_t>> find_circuits(const Beginning& beginning,
-                                                  std::span<const prover::tools::audit::File> own,
-                                                  const prover::Job& job,
-                                                  prover::tools::audit::Report& report);
+base::Result<std::set<std::size_t>> find_circuits(
+    const Beginning& beginning, std::span<const prover::tools::audit::AuditedFile> own,
+    const prover::Job& job, prover::tools::audit::Report& report);
 
 }  // namespace zkp::ceremony

@@ -12,15 +12,16 @@ namespace {
 namespace audit = prover::tools::audit;
 
 // A public file that is open.
-struct Fetched : audit::File {
+struct Fetched : audit::AuditedFile {
   Fetched(std::string its_name, base::MappedFile file)
-      : audit::File{std::move(its_name), file.bytes()}, mapped(std::move(file)) {}
+      : audit::AuditedFile{std::move(its_name), file.bytes()}, mapped(std::move(file)) {}
   base::MappedFile mapped;
 };
 
 // Returns how the first contributions of a file differ from those of the record.
-std::optional<Fault> compare_lists(std::span<const turns::Listed> listed, Record::Entries entries) {
-  const auto hash_of = [](const turns::Listed& one) { return base::to_hex(one.hash); };
+std::optional<Fault> compare_lists(std::span<const turns::ListedContribution> listed,
+                                   Record::Entries entries) {
+  const auto hash_of = [](const turns::ListedContribution& one) { return base::to_hex(one.hash); };
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const Contribution& want = *entries[i]->as<Contribution>();
     if (i < listed.size() && hash_of(listed[i]) == want.hash) {
@@ -56,7 +57,7 @@ class FileVerifier {
     if (!ptau_) return {};
     for (std::size_t i = 0; i < record_.circuits().size(); ++i)
       ZKP_CHECK(unless_reported(check_key(i)));
-    for (const audit::File& key : evidence_.keys) {
+    for (const audit::AuditedFile& key : evidence_.keys) {
       if (compared_keys_.contains(&key) || report_.count(audit::Severity::error) > 0) continue;
       report_.error("wrong_input", key, "it is no key of a circuit of this ceremony");
     }
@@ -187,13 +188,15 @@ class FileVerifier {
   }
 
   // Fails if the audit finds an error.
-  base::Result<audit::Report> run_audit(const audit::Files& files, const std::string& name,
-                                        audit::Options options) {
+  base::Result<audit::Report> run_audit(const audit::AuditedFiles& files, const std::string& name,
+                                        audit::AuditOptions options) {
     ZKP_TRY(audit::Report found,
             or_fault(tools_of(hosting_).audit(files, options, job_), "damaged", name));
     // The coordinator has no reason to publish other verifiers than those that zkp exports.
     for (audit::Finding& finding : found.findings) {
-      const auto is_about = [&](const audit::File& file) { return file.name == finding.file; };
+      const auto is_about = [&](const audit::AuditedFile& file) {
+        return file.name == finding.file;
+      };
       if (std::ranges::any_of(files.verification_keys, is_about) ||
           std::ranges::any_of(files.contracts, is_about)) {
         finding.severity = audit::Severity::error;
@@ -271,7 +274,7 @@ class FileVerifier {
   }
 
   base::Status audit_key(const Fetched& r1cs, const Fetched& last, const FileNames& names) {
-    audit::Files files{.zkeys = {last}, .r1cs = r1cs, .ptau = ptau_};
+    audit::AuditedFiles files{.zkeys = {last}, .r1cs = r1cs, .ptau = ptau_};
     std::optional<Fetched> verification_key, contract;
     if (record_.ending() != nullptr) {
       ZKP_TRY(verification_key, fetch_result(names.verification_key()));
@@ -311,7 +314,7 @@ class FileVerifier {
   }
 
   base::Status check_received_keys(const Fetched& first, std::size_t circuit) {
-    for (const audit::File& key : evidence_.keys) {
+    for (const audit::AuditedFile& key : evidence_.keys) {
       if (!has_start(key.bytes, circuit)) continue;
       compared_keys_.insert(&key);
       ZKP_CHECK(or_fault(hosting_.find_wrong_input({first.bytes, key.bytes}, {}, job_, kPieces),
@@ -323,7 +326,7 @@ class FileVerifier {
   }
 
   base::Status check_key(std::size_t index) {
-    const Circuit& circuit = record_.circuits()[index];
+    const Track& circuit = record_.circuits()[index];
     const FileNames names(record_.beginning(), index);
     ZKP_TRY(const Fetched last, fetch_last(index));
     ZKP_CHECK(check_list(last, index));
@@ -352,8 +355,8 @@ class FileVerifier {
   const prover::Job& job_;
   audit::Report& report_;
   std::optional<Fetched> fetched_ptau_;
-  std::optional<audit::File> ptau_;
-  std::set<const audit::File*> compared_keys_;
+  std::optional<audit::AuditedFile> ptau_;
+  std::set<const audit::AuditedFile*> compared_keys_;
   bool has_reported_ = false;  // The error on its way up is in the report.
   bool is_ahead_ = false;      // The file that fetch_last() has returned is newer than the record.
 };

@@ -25,7 +25,7 @@ static_assert(std::uint64_t{1} << kMaxWindowLog == kMaxWindowBytes);
 
 enum class State : std::uint8_t { unfinished, finished, damaged, out_of_memory };
 
-struct Step {
+struct DecoderStep {
   State state;
   std::size_t input_left, output_left;
 };
@@ -43,7 +43,7 @@ class Gzip : NonMovable {
   Gzip() { inflateInit2(&stream_, MAX_WBITS + 16); }  // Adding 16 selects gzip's header.
   ~Gzip() { inflateEnd(&stream_); }
 
-  Step step(base::ByteView input, Buffer output) {
+  DecoderStep step(base::ByteView input, Buffer output) {
     stream_.next_in = input.data();
     stream_.avail_in = static_cast<uInt>(input.size());
     stream_.next_out = output.data();
@@ -65,7 +65,7 @@ class Bzip2 : NonMovable {
   Bzip2() { BZ2_bzDecompressInit(&stream_, 0, 0); }
   ~Bzip2() { BZ2_bzDecompressEnd(&stream_); }
 
-  Step step(base::ByteView input, Buffer output) {
+  DecoderStep step(base::ByteView input, Buffer output) {
     stream_.next_in = const_cast<char*>(base::as_text(input).data());
     stream_.avail_in = static_cast<unsigned>(input.size());
     stream_.next_out = reinterpret_cast<char*>(output.data());
@@ -87,7 +87,7 @@ class Xz : NonMovable {
   Xz() { std::ignore = lzma_stream_decoder(&stream_, std::uint64_t{1} << kMaxWindowLog, 0); }
   ~Xz() { lzma_end(&stream_); }
 
-  Step step(base::ByteView input, Buffer output) {
+  DecoderStep step(base::ByteView input, Buffer output) {
     stream_.next_in = input.data();
     stream_.avail_in = input.size();
     stream_.next_out = output.data();
@@ -113,7 +113,7 @@ class Zstd : NonMovable {
   }
   ~Zstd() { ZSTD_freeDCtx(context_); }
 
-  Step step(base::ByteView input, Buffer output) {
+  DecoderStep step(base::ByteView input, Buffer output) {
     if (context_ == nullptr) return {State::out_of_memory, input.size(), output.size()};
     ZSTD_inBuffer in{input.data(), input.size(), 0};
     ZSTD_outBuffer out{output.data(), output.size(), 0};

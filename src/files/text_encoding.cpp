@@ -15,7 +15,7 @@ namespace {
 
 namespace utf = boost::locale::utf;
 
-struct Encoding {
+struct CodeUnits {
   std::size_t unit_bytes;
   std::endian order;
   std::string_view mark;
@@ -31,21 +31,21 @@ struct Encoding {
 };
 
 // UTF-32 comes first, because one of its byte order marks begins with a mark of UTF-16.
-constexpr std::array<Encoding, 5> kEncodings = {{{4, std::endian::little, {"\xff\xfe\0\0", 4}},
-                                                 {4, std::endian::big, {"\0\0\xfe\xff", 4}},
-                                                 {2, std::endian::little, "\xff\xfe"},
-                                                 {2, std::endian::big, "\xfe\xff"},
-                                                 {1, std::endian::big, "\xef\xbb\xbf"}}};
+constexpr std::array<CodeUnits, 5> kEncodings = {{{4, std::endian::little, {"\xff\xfe\0\0", 4}},
+                                                  {4, std::endian::big, {"\0\0\xfe\xff", 4}},
+                                                  {2, std::endian::little, "\xff\xfe"},
+                                                  {2, std::endian::big, "\xfe\xff"},
+                                                  {1, std::endian::big, "\xef\xbb\xbf"}}};
 
-const Encoding* encoding_of(base::ByteView text) {
-  const auto found = std::ranges::find_if(kEncodings, [&](const Encoding& encoding) {
+const CodeUnits* encoding_of(base::ByteView text) {
+  const auto found = std::ranges::find_if(kEncodings, [&](const CodeUnits& encoding) {
     return base::as_text(text).starts_with(encoding.mark);
   });
   return found == kEncodings.end() ? nullptr : &*found;
 }
 
 template <class Unit>
-base::Status convert(base::ByteView text, const Encoding& encoding, const Sink& sink) {
+base::Status convert(base::ByteView text, const CodeUnits& encoding, const Sink& sink) {
   const base::Error invalid{
       base::ErrorCode::invalid_argument,
       fmt::format("it begins as UTF-{0}, but is not valid UTF-{0}: save it again, as UTF-8",
@@ -73,7 +73,7 @@ base::Status convert(base::ByteView text, const Encoding& encoding, const Sink& 
 bool is_encoded_text(base::ByteView file) { return encoding_of(file) != nullptr; }
 
 base::Status convert_to_utf8(base::ByteView file, const Sink& sink) {
-  const Encoding* encoding = encoding_of(file);
+  const CodeUnits* encoding = encoding_of(file);
   ZKP_ASSERT(encoding != nullptr);
   file = file.subspan(encoding->mark.size());
   if (encoding->unit_bytes == 4) return convert<char32_t>(file, *encoding, sink);

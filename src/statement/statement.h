@@ -100,12 +100,12 @@ struct Statement {
 
 // Holds a proof as clients get it, in the JSON format of its proof system. For a secret share,
 // proof_json is a string with the encrypted answer in base64, and there are no public signals.
-struct Proof {
+struct JsonProof {
   std::string proof_json, public_signals_json;
   // The worker's signed receipt (cluster/receipts/receipt.h). It is empty if the worker has no key
   // for receipts, or if the receipt is inside the encrypted answer.
   std::string receipt = {};
-  friend bool operator==(const Proof&, const Proof&) = default;
+  friend bool operator==(const JsonProof&, const JsonProof&) = default;
 };
 // More public signals would not fit into the network's messages.
 inline constexpr std::size_t kMaxPublicSignals = 8192;

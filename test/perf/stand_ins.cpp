@@ -37,10 +37,10 @@ struct Settings {
 // The state that the stand-ins share. It is thread-safe.
 class Fleet {
  public:
-  Fleet(std::size_t size, std::vector<statement::Proof> proofs)
+  Fleet(std::size_t size, std::vector<statement::JsonProof> proofs)
       : size_(size), proofs_(std::move(proofs)) {}
 
-  const statement::Proof& next_proof() { return proofs_[used_++ % proofs_.size()]; }
+  const statement::JsonProof& next_proof() { return proofs_[used_++ % proofs_.size()]; }
   [[nodiscard]] std::size_t joined() const { return joined_; }
   void count_welcome(cluster::task::Term term, bool is_first) {
     if (is_first) ++joined_;
@@ -50,7 +50,7 @@ class Fleet {
 
  private:
   const std::size_t size_;
-  const std::vector<statement::Proof> proofs_;
+  const std::vector<statement::JsonProof> proofs_;
   std::atomic<std::size_t> used_ = 0, joined_ = 0;
   std::mutex mutex_;
   std::map<cluster::task::Term, std::size_t> welcomed_;
@@ -58,7 +58,7 @@ class Fleet {
 
 class StandIn final : public rpc::LinkHandler {
  public:
-  StandIn(const machine::Options& options, rpc::CoordinatorLink::Options link, Fleet& fleet)
+  StandIn(const machine::Profile& options, rpc::CoordinatorLink::Options link, Fleet& fleet)
       : fleet_(fleet), machine_(options, {}) {
     const std::lock_guard lock(mutex_);  // The link's thread waits in hello() until link_ is set.
     link_ = rpc::CoordinatorLink::start(std::move(link), *this);
@@ -67,7 +67,7 @@ class StandIn final : public rpc::LinkHandler {
   StandIn& operator=(const StandIn&) = delete;
   ~StandIn() override { link_->stop(); }
 
-  void tick() { feed(machine::Tick{}); }
+  void tick() { feed(machine::TimerFired{}); }
 
   v1::Hello hello() override {
     const std::lock_guard lock(mutex_);
@@ -110,9 +110,9 @@ class StandIn final : public rpc::LinkHandler {
   std::unique_ptr<rpc::CoordinatorLink> link_;
 };
 
-base::Result<std::vector<statement::Proof>> read_proofs(const std::filesystem::path& file) {
+base::Result<std::vector<statement::JsonProof>> read_proofs(const std::filesystem::path& file) {
   ZKP_TRY(const std::string text, base::read_file(file));
-  std::vector<statement::Proof> proofs;
+  std::vector<statement::JsonProof> proofs;
   for (const auto& texts : nlohmann::json::parse(text, nullptr, false)) {
     if (texts.size() != 3) continue;
     proofs.push_back(
@@ -152,7 +152,7 @@ base::Status run(const Settings& settings) {
   };
   for (const auto& [id, own] : identities) {
     stand_ins.emplace_back(
-        machine::Options{.id = {id}, .slots = settings.slots, .memory_bytes = kMemoryBytes},
+        machine::Profile{.id = {id}, .slots = settings.slots, .memory_bytes = kMemoryBytes},
         rpc::CoordinatorLink::Options{
             .coordinators = settings.coordinators,
             .make_channel = rpc::open_channels(own, kPingTimeout),

@@ -19,11 +19,11 @@ namespace {
 
 using files::Kind;
 
-struct Arguments {
+struct ProverPaths {
   std::string zkey, witness, proof, public_signals;
 };
 
-base::Status prove(const Arguments& arguments) {
+base::Status prove(const ProverPaths& arguments) {
   // Check the options first, so that their errors are not blamed on a file.
   ZKP_TRY(const auto options, bindings::default_job());
   ZKP_TRY(auto out, cli::OutputFiles::open(

@@ -32,7 +32,7 @@ namespace {
 
 using cluster::gateway::Fingerprints;
 
-struct Settings {
+struct GatewaySettings {
   std::string listen = "127.0.0.1:8080";
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
   std::string database;
@@ -63,7 +63,7 @@ struct Settings {
   cli::LogSettings log;
 };
 
-void declare(CLI::App& app, Settings& settings) {
+void declare(CLI::App& app, GatewaySettings& settings) {
   cli::add_protocol_to_version(app, cluster::protocol_version());
   cli::add_setting(app, "listen", settings.listen,
                    "HOST:PORT for the HTTP API; ignored if systemd passes a socket");
@@ -155,7 +155,7 @@ void declare(CLI::App& app, Settings& settings) {
 
 // Returns the socket that systemd passed, if any. Fails if other machines could reach the API
 // without TLS, unless the settings allow that.
-base::Result<std::optional<int>> find_socket(const Settings& settings) {
+base::Result<std::optional<int>> find_socket(const GatewaySettings& settings) {
   const int count = sd_listen_fds(/*unset_environment=*/0);
   if (count < 0 || count > 1) {
     return base::Error{base::ErrorCode::invalid_argument,
@@ -173,7 +173,8 @@ base::Result<std::optional<int>> find_socket(const Settings& settings) {
   return socket;
 }
 
-base::Result<std::optional<io::http::CertificateFiles>> https_files(const Settings& settings) {
+base::Result<std::optional<io::http::CertificateFiles>> https_files(
+    const GatewaySettings& settings) {
   std::optional<io::http::CertificateFiles> files;
   if (settings.tls_certificate.empty() != settings.tls_key.empty()) {
     return base::Error{base::ErrorCode::invalid_argument,
@@ -185,7 +186,7 @@ base::Result<std::optional<io::http::CertificateFiles>> https_files(const Settin
   return files;
 }
 
-base::Result<cluster::InputSeal> read_seal(const Settings& settings,
+base::Result<cluster::InputSeal> read_seal(const GatewaySettings& settings,
                                            const std::optional<cluster::SharedKey>& shared) {
   const auto file = cluster::settings::file_of(settings.inputs_public_key, settings.certificates);
   if (file.ok()) return cluster::InputSeal::read_file(*file);
@@ -196,7 +197,7 @@ base::Result<cluster::InputSeal> read_seal(const Settings& settings,
   return shared->input_keys().seal();
 }
 
-base::Result<Fingerprints> read_fingerprints(const Settings& settings,
+base::Result<Fingerprints> read_fingerprints(const GatewaySettings& settings,
                                              const std::optional<cluster::SharedKey>& shared) {
   const auto file = cluster::settings::file_of(settings.fingerprint_key, settings.certificates);
   if (file.ok()) return Fingerprints::read_file(*file);
@@ -204,7 +205,7 @@ base::Result<Fingerprints> read_fingerprints(const Settings& settings,
   return Fingerprints(shared->fingerprint_key());
 }
 
-base::Status run(const Settings& settings, cli::SignalStop& signals) {
+base::Status run(const GatewaySettings& settings, cli::SignalStop& signals) {
   ZKP_TRY(const auto pools, cluster::gateway::Pools::parse(settings.pools));
   ZKP_TRY(const auto destinations,
           cluster::gateway::WebhookDestinations::parse(settings.webhook_destinations));

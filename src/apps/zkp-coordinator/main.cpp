@@ -29,7 +29,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-struct Settings {
+struct CoordinatorSettings {
   std::string id;
   std::vector<std::string> cluster, peers;
   std::string address;
@@ -47,7 +47,7 @@ struct Settings {
   cli::LogSettings log;
 };
 
-void declare(CLI::App& app, Settings& settings) {
+void declare(CLI::App& app, CoordinatorSettings& settings) {
   cli::add_protocol_to_version(app, cluster::protocol_version());
   cli::add_setting(app, "id", settings.id, "Name of this coordinator, such as coordinator-1")
       ->required();
@@ -108,7 +108,7 @@ void declare(CLI::App& app, Settings& settings) {
 
 // Returns this coordinator's id and addresses, from --address or from its entry in `members`.
 base::Result<cluster::consensus::Member> find_own_member(
-    const Settings& settings, const std::vector<cluster::consensus::Member>& members) {
+    const CoordinatorSettings& settings, const std::vector<cluster::consensus::Member>& members) {
   if (!settings.address.empty())
     return cluster::settings::parse_member(settings.id + "=" + settings.address);
   const auto found = std::ranges::find(members, settings.id, &cluster::consensus::Member::id);
@@ -124,7 +124,7 @@ struct Addresses {
   std::string raft_listen, worker_listen, http_listen;
 };
 
-base::Result<Addresses> read_addresses(const Settings& settings) {
+base::Result<Addresses> read_addresses(const CoordinatorSettings& settings) {
   Addresses addresses;
   for (const std::string& text : settings.cluster) {
     ZKP_TRY(addresses.first_members.emplace_back(), cluster::settings::parse_member(text));
@@ -149,9 +149,9 @@ base::Result<Addresses> read_addresses(const Settings& settings) {
 }
 
 cluster::coordinator::CoordinatorOptions coordinator_options(
-    const Settings& settings, const cluster::consensus::Member& self, bool store_has_had_leader,
-    const cluster::rpc::Certificates& certificates, cli::SignalStop& signals,
-    std::string& failure) {
+    const CoordinatorSettings& settings, const cluster::consensus::Member& self,
+    bool store_has_had_leader, const cluster::rpc::Certificates& certificates,
+    cli::SignalStop& signals, std::string& failure) {
   return {.scheduler = {.heartbeat = milliseconds(settings.heartbeat_ms),
                         .heartbeats_missed = static_cast<int>(settings.heartbeats_missed),
                         .poll = milliseconds(settings.poll_ms),
@@ -180,7 +180,7 @@ void hand_over_leadership(cluster::consensus::Consensus& consensus, milliseconds
   answered->get_future().wait_for(limit);
 }
 
-base::Status run(const Settings& settings, cli::SignalStop& signals) {
+base::Status run(const CoordinatorSettings& settings, cli::SignalStop& signals) {
   ZKP_CHECK(cli::start_logging(settings.log, settings.id));
   ZKP_TRY(const Addresses addresses, read_addresses(settings));
   ZKP_CHECK(cluster::settings::check_database(

@@ -29,7 +29,7 @@
 namespace zkp::apps {
 namespace {
 
-struct Settings {
+struct WorkerSettings {
   std::string id = cli::host_name();
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
   std::string http_listen = "127.0.0.1:8100";
@@ -53,7 +53,7 @@ struct Settings {
   cli::LogSettings log;
 };
 
-void declare(CLI::App& app, Settings& settings) {
+void declare(CLI::App& app, WorkerSettings& settings) {
   cli::add_protocol_to_version(app, cluster::protocol_version());
   cli::add_setting(app, "id", settings.id, "Name of this worker, unique in the cluster");
   cli::add_setting(app, "coordinators", settings.coordinators,
@@ -96,13 +96,13 @@ void declare(CLI::App& app, Settings& settings) {
   cli::add_log_settings(app, settings.log);
 }
 
-std::uint64_t key_memory_mib(const Settings& settings) {
+std::uint64_t key_memory_mib(const WorkerSettings& settings) {
   const bool is_set = settings.key_memory_option->count() > 0;
   return is_set ? settings.key_memory_mib : settings.memory_mib / 4;
 }
 
 // Returns everything that the sandbox must allow this process.
-cluster::worker::Needs needs_of(const Settings& settings) {
+cluster::worker::Needs needs_of(const WorkerSettings& settings) {
   cluster::worker::Needs needs{
       .folder = settings.data_dir, .peers = settings.coordinators, .listen = settings.http_listen};
   for (const std::string& read :
@@ -116,7 +116,7 @@ cluster::worker::Needs needs_of(const Settings& settings) {
 
 using Storage = std::shared_ptr<io::s3::Endpoint>;
 
-base::Status prepare(const Settings& settings, Storage& storage) {
+base::Status prepare(const WorkerSettings& settings, Storage& storage) {
   ZKP_CHECK(cli::start_logging(settings.log, settings.id));
   ZKP_CHECK(cluster::settings::check_exposure("http-listen", settings.http_listen,
                                               settings.certificates));
@@ -129,7 +129,7 @@ base::Status prepare(const Settings& settings, Storage& storage) {
 
 // Returns a channel factory that warns if the sandbox forbids an address. This can happen, because
 // the leader need not be in --coordinators.
-cluster::rpc::ChannelFactory open_channels(const Settings& settings,
+cluster::rpc::ChannelFactory open_channels(const WorkerSettings& settings,
                                            const cluster::rpc::Certificates& certificates) {
   return [&settings, open = cluster::rpc::open_channels(certificates)](const std::string& address) {
     if (!settings.no_sandbox && !cluster::worker::allows(needs_of(settings), address)) {
@@ -141,7 +141,8 @@ cluster::rpc::ChannelFactory open_channels(const Settings& settings,
 }
 
 // Returns null if the worker has no key for receipts, as with certificates of an older release.
-base::Result<std::unique_ptr<cluster::ReceiptSigner>> open_receipts(const Settings& settings) {
+base::Result<std::unique_ptr<cluster::ReceiptSigner>> open_receipts(
+    const WorkerSettings& settings) {
   std::unique_ptr<cluster::ReceiptSigner> none;
   if (settings.certificates.folder.empty()) {
     base::log_info("Signs no receipts, because --certificates is not set");
@@ -154,7 +155,7 @@ base::Result<std::unique_ptr<cluster::ReceiptSigner>> open_receipts(const Settin
   return none;
 }
 
-base::Result<cluster::InputKeys> read_input_keys(const Settings& settings) {
+base::Result<cluster::InputKeys> read_input_keys(const WorkerSettings& settings) {
   ZKP_TRY(const auto shared, cluster::settings::read_shared_key(settings.inputs_key));
   const auto file =
       cluster::settings::file_of(settings.inputs_private_keys, settings.certificates.folder);
@@ -167,8 +168,8 @@ base::Result<cluster::InputKeys> read_input_keys(const Settings& settings) {
   return shared->input_keys();
 }
 
-base::Status run(const Settings& settings, const Storage& storage, cli::ReadyNotification& ready,
-                 cli::SignalStop& signals) {
+base::Status run(const WorkerSettings& settings, const Storage& storage,
+                 cli::ReadyNotification& ready, cli::SignalStop& signals) {
   ZKP_TRY(const auto certificates,
           cluster::settings::open_certificates(settings.certificates.folder,
                                                io::certificates::Role::worker, settings.id));

@@ -26,13 +26,13 @@ constexpr std::string_view kKemSuite("KEM\x00\x20", 5);
 constexpr std::string_view kSuite("HPKE\x00\x20\x00\x01\x00\x03", 10);
 constexpr std::string_view kBaseMode("\x00", 1);
 
-struct Free {
+struct FreeEvp {
   void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
   void operator()(EVP_PKEY_CTX* context) const { EVP_PKEY_CTX_free(context); }
   void operator()(EVP_CIPHER_CTX* context) const { EVP_CIPHER_CTX_free(context); }
 };
-using Key = std::unique_ptr<EVP_PKEY, Free>;
-using CipherContext = std::unique_ptr<EVP_CIPHER_CTX, Free>;
+using Key = std::unique_ptr<EVP_PKEY, FreeEvp>;
+using CipherContext = std::unique_ptr<EVP_CIPHER_CTX, FreeEvp>;
 
 Key private_key_of(const SecretBytes& bytes) {
   ZKP_ASSERT(bytes.size() == kHpkeKeyBytes);
@@ -91,7 +91,7 @@ struct LabelledHkdf {
 Result<SecretBytes> diffie_hellman(const Key& own, const HpkePublicKey& peer) {
   const Key peer_key(
       EVP_PKEY_new_raw_public_key(EVP_PKEY_X25519, nullptr, peer.data(), peer.size()));
-  const std::unique_ptr<EVP_PKEY_CTX, Free> context(EVP_PKEY_CTX_new(own.get(), nullptr));
+  const std::unique_ptr<EVP_PKEY_CTX, FreeEvp> context(EVP_PKEY_CTX_new(own.get(), nullptr));
   ZKP_ASSERT(peer_key != nullptr && context != nullptr);
   ZKP_ASSERT(EVP_PKEY_derive_init(context.get()) == 1);
   SecretBytes shared(kHpkeKeyBytes);

@@ -29,9 +29,9 @@ bool may_be_rounded_to_integer(double value, std::string_view text) {
 }
 
 // Builds the value from the parser's events.
-class Builder final : public nlohmann::json_sax<json> {
+class ValueBuilder final : public nlohmann::json_sax<json> {
  public:
-  Builder(std::string_view text, JsonLimits limits) : text_(text), limits_(limits) {}
+  ValueBuilder(std::string_view text, JsonLimits limits) : text_(text), limits_(limits) {}
 
   Result<json> take() {
     if (error_) return *std::move(error_);
@@ -127,7 +127,7 @@ class Builder final : public nlohmann::json_sax<json> {
 }  // namespace
 
 Result<json> parse_json(std::string_view text, JsonLimits limits) {
-  Builder builder(text, limits);
+  ValueBuilder builder(text, limits);
   if (json::sax_parse(text.begin(), text.end(), &builder)) {
     ZKP_CHECK(check_nothing_follows_nul(text));
   }

@@ -12,13 +12,13 @@ constexpr int kNumberOverflow = 406;  // The id of nlohmann's exception for a to
 constexpr std::string_view kSpaces = " \t\r\n";
 
 // Describes which strings and containers are still open at the end of a valid prefix of JSON.
-struct Context {
+struct OpenParts {
   bool in_string = false;
   int depth = 0;
 };
 
-Context context_after(std::string_view text) {
-  Context context;
+OpenParts context_after(std::string_view text) {
+  OpenParts context;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const char c = text[i];
     if (c == '"') context.in_string = !context.in_string;
@@ -56,7 +56,7 @@ const char* cause_in_word(std::string_view text, std::size_t at) {
 const char* cause_at(std::string_view text, std::size_t at) {
   if (text.find_first_not_of(kSpaces) == std::string_view::npos) return "the text is empty";
   const std::string_view before = text.substr(0, at), rest = text.substr(at);
-  const Context context = context_after(before);
+  const OpenParts context = context_after(before);
   if (rest.empty()) return "the text ends too early: it is incomplete";
   if (context.in_string) {
     const bool is_cut_character = is_beyond_ascii(before.back());

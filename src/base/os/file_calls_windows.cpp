@@ -26,12 +26,12 @@ constexpr DWORD kShareAll = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELE
 using FileTime = std::chrono::duration<std::int64_t, std::ratio<1, 10'000'000>>;
 constexpr FileTime kUnixEpoch{116'444'736'000'000'000};
 
-struct Request {
+struct OpenRequest {
   DWORD access = 0, creation = OPEN_EXISTING;
   DWORD flags = FILE_FLAG_BACKUP_SEMANTICS;  // This opens folders too.
 };
 
-Request request_of(Opening opening) {
+OpenRequest request_of(Opening opening) {
   constexpr DWORD kBoth = GENERIC_READ | GENERIC_WRITE;
   switch (opening) {
     case Opening::read:
@@ -59,7 +59,7 @@ Descriptor descriptor_of(HANDLE handle) {
   return Descriptor(number);
 }
 
-Descriptor open_with(const std::filesystem::path& path, const Request& request,
+Descriptor open_with(const std::filesystem::path& path, const OpenRequest& request,
                      SECURITY_ATTRIBUTES* security = nullptr) {
   return descriptor_of(::CreateFileW(full_name(path).c_str(), request.access, kShareAll, security,
                                      request.creation, request.flags, nullptr));

@@ -54,7 +54,7 @@ std::unique_ptr<zkp_buffer> serialize_shares(
   return buffer;
 }
 
-Text list_flaws(const prover::systems::Evidence& evidence) {
+Text list_flaws(const prover::systems::KeyEvidence& evidence) {
   ZKP_TRY(const auto flaws, engine::find_flaws(evidence));
   std::string text;
   for (const auto& flaw : flaws) text += std::string(name_of(flaw.kind)) + ' ' + flaw.text + '\n';
@@ -89,8 +89,8 @@ zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer*
 zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void* public_json,
                            size_t public_size, zkp_buffer** calldata) {
   return call_for_text(calldata, [&]() -> Text {
-    const zkp::statement::Proof proof{std::string(text_view(proof_json, proof_size)),
-                                      std::string(text_view(public_json, public_size))};
+    const zkp::statement::JsonProof proof{std::string(text_view(proof_json, proof_size)),
+                                          std::string(text_view(public_json, public_size))};
     return engine::system_of_json(proof.proof_json).solidity_calldata(proof);
   });
 }

@@ -69,13 +69,13 @@ base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_byt
   return about(subject, borrow(text, size_bytes, files::Kind::json, name));
 }
 
-base::Result<statement::Proof> copy_proof(const char* proof_json, std::size_t proof_size,
-                                          const char* public_json, std::size_t public_size) {
+base::Result<statement::JsonProof> copy_proof(const char* proof_json, std::size_t proof_size,
+                                              const char* public_json, std::size_t public_size) {
   using base::Subject;
   ZKP_TRY(const auto proof, borrow_json(proof_json, proof_size, Subject::proof, "proof_json"));
   ZKP_TRY(const auto signals,
           borrow_json(public_json, public_size, Subject::public_signals, "public_json"));
-  return statement::Proof{std::string(proof.text()), std::string(signals.text())};
+  return statement::JsonProof{std::string(proof.text()), std::string(signals.text())};
 }
 
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes) {
@@ -84,7 +84,7 @@ std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes) {
   return buffer;
 }
 
-base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
+base::Status deliver(const statement::JsonProof& proof, zkp_buffer** proof_json,
                      zkp_buffer** public_json) {
   auto first = buffer_of(base::as_bytes(proof.proof_json));
   *public_json = buffer_of(base::as_bytes(proof.public_signals_json)).release();

@@ -87,13 +87,13 @@ base::Result<files::HeldFile> borrow(const void* data, std::size_t size_bytes, f
 base::Result<files::HeldFile> borrow_json(const char* text, std::size_t size_bytes,
                                           base::Subject subject, const char* name);
 // Returns the caller's two texts, decompressed and decoded.
-base::Result<statement::Proof> copy_proof(const char* proof_json, std::size_t proof_size,
-                                          const char* public_json, std::size_t public_size);
+base::Result<statement::JsonProof> copy_proof(const char* proof_json, std::size_t proof_size,
+                                              const char* public_json, std::size_t public_size);
 
 std::unique_ptr<zkp_buffer> buffer_of(base::ByteView bytes);
 
 // Copies the two texts of a proof to new buffers for the caller.
-base::Status deliver(const statement::Proof& proof, zkp_buffer** proof_json,
+base::Status deliver(const statement::JsonProof& proof, zkp_buffer** proof_json,
                      zkp_buffer** public_json);
 
 // Returns the Job for a zkp_job, or the default for null. Fails with cancelled after

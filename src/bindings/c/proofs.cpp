@@ -65,7 +65,7 @@ zkp_error* zkp_prove(const zkp_key* key, const void* wtns, size_t wtns_size, con
     ZKP_TRY(const auto file, borrow(wtns, wtns_size, zkp::files::Kind::wtns, "wtns"));
     ZKP_TRY(const auto witness, engine::read_witness(*key->held.key, file.bytes()));
     const auto step =
-        [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::Proof> {
+        [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::JsonProof> {
       ZKP_TRY(const auto timed, with_timing_of(key, nullptr, job, context));
       return engine::prove(*key->held.key, witness, timed);
     };
@@ -83,7 +83,7 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
     ZKP_CHECK(require(program, "program"));
     ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size, job));
     const auto step =
-        [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::Proof> {
+        [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::JsonProof> {
       ZKP_CHECK(engine::check_one_circuit(*key->held.key, *program->program));
       offer_cache(*key, *program->program);
       ZKP_TRY(const auto timed, with_timing_of(key, program, job, context));

@@ -23,11 +23,11 @@ constexpr std::uint32_t kInterfaceVersion = 10;
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
 
-Failure failure_of(const Error& error) {
+CallFailure failure_of(const Error& error) {
   return {zkp_error_message(error.get()), zkp_error_reason(error.get()),
           zkp_error_subject(error.get())};
 }
-Failure failure_of(zkp_error* error) { return failure_of(Error(error, zkp_error_free)); }
+CallFailure failure_of(zkp_error* error) { return failure_of(Error(error, zkp_error_free)); }
 
 std::string_view view_of(const Buffer& buffer) {
   return {zkp_buffer_data(buffer.get()), zkp_buffer_size(buffer.get())};
@@ -52,10 +52,10 @@ Outcome make_proof(const auto& make) {
   zkp_buffer* signals = nullptr;
   if (zkp_error* error = make(&proof, &signals)) return failure_of(error);
   const Buffer owned[] = {{proof, zkp_buffer_free}, {signals, zkp_buffer_free}};
-  return Proof{std::string(view_of(owned[0])), std::string(view_of(owned[1]))};
+  return ProofTexts{std::string(view_of(owned[0])), std::string(view_of(owned[1]))};
 }
 
-napi_value start(const Arguments& arguments, Work work, const CallOptions& options = {}) {
+napi_value start(const CallArguments& arguments, Work work, const CallOptions& options = {}) {
   if (!arguments.ok()) return nullptr;
   auto timed = [work = std::move(work), timing = options.timing,
                 reduce_inputs = options.reduce_inputs](zkp_job* job) -> Outcome {
@@ -68,7 +68,7 @@ napi_value start(const Arguments& arguments, Work work, const CallOptions& optio
 
 // --- memory ---
 
-napi_value allocate(Arguments& arguments) {
+napi_value allocate(CallArguments& arguments) {
   const std::size_t size = arguments.size(0);
   if (!arguments.ok()) return nullptr;
   return to_javascript(arguments.env(), Resource(std::make_shared<Bytes>(size)));
@@ -80,7 +80,7 @@ struct Piece {
   std::span<char> bytes;
 };
 
-Piece piece_of(Arguments& arguments) {
+Piece piece_of(CallArguments& arguments) {
   const auto bytes = arguments.resource<Bytes>(0);
   const std::size_t offset = arguments.size(1);
   const std::span<char> array = arguments.array(2);
@@ -91,25 +91,25 @@ Piece piece_of(Arguments& arguments) {
   return {};
 }
 
-napi_value copy_in(Arguments& arguments) {
+napi_value copy_in(CallArguments& arguments) {
   const Piece piece = piece_of(arguments);
   std::ranges::copy(piece.array, piece.bytes.begin());
   return nullptr;
 }
 
-napi_value copy_out(Arguments& arguments) {
+napi_value copy_out(CallArguments& arguments) {
   const Piece piece = piece_of(arguments);
   std::ranges::copy(piece.bytes, piece.array.begin());
   return nullptr;
 }
 
-napi_value equals(Arguments& arguments) {
+napi_value equals(CallArguments& arguments) {
   const auto [array, bytes] = piece_of(arguments);
   return to_javascript(arguments.env(), std::string_view(array.data(), array.size()) ==
                                             std::string_view(bytes.data(), bytes.size()));
 }
 
-napi_value size_of(Arguments& arguments) {
+napi_value size_of(CallArguments& arguments) {
   const Resource* resource = arguments.handle(0);
   std::uint64_t size = 0;
   if (const auto* bytes = std::get_if<std::shared_ptr<Bytes>>(resource)) {
@@ -122,7 +122,7 @@ napi_value size_of(Arguments& arguments) {
   return to_javascript(arguments.env(), static_cast<double>(size));
 }
 
-napi_value free_handle(Arguments& arguments) {
+napi_value free_handle(CallArguments& arguments) {
   Resource* resource = arguments.handle(0);
   if (resource == nullptr) return nullptr;
   return start(arguments, [last = std::exchange(*resource, {})](const zkp_job*) { return true; });
@@ -130,7 +130,7 @@ napi_value free_handle(Arguments& arguments) {
 
 // --- circuits ---
 
-napi_value load_key(Arguments& arguments) {
+napi_value load_key(CallArguments& arguments) {
   if (arguments.is_text(0)) {
     return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
       const auto load = [&](zkp_key** key) { return zkp_key_open(path.c_str(), job, key); };
@@ -144,7 +144,7 @@ napi_value load_key(Arguments& arguments) {
   });
 }
 
-napi_value load_program(Arguments& arguments) {
+napi_value load_program(CallArguments& arguments) {
   if (arguments.is_text(0)) {
     return start(arguments, [path = arguments.path(0)](const zkp_job* job) {
       return load_resource<zkp_program>(
@@ -160,7 +160,7 @@ napi_value load_program(Arguments& arguments) {
   });
 }
 
-napi_value load_verifier(Arguments& arguments) {
+napi_value load_verifier(CallArguments& arguments) {
   return start(arguments, [json = arguments.text(0)](const zkp_job*) {
     const auto load = [&](zkp_verifier** verifier) {
       zkp_error* const error = zkp_verifier_from_memory(json->data(), json->size(), verifier);
@@ -174,18 +174,18 @@ napi_value load_verifier(Arguments& arguments) {
 
 // --- prepared keys ---
 
-napi_value new_stop(Arguments& arguments) {
+napi_value new_stop(CallArguments& arguments) {
   return to_javascript(arguments.env(), Resource(std::make_shared<std::stop_source>()));
 }
 
-napi_value request_stop(Arguments& arguments) {
+napi_value request_stop(CallArguments& arguments) {
   if (const auto stop = arguments.resource<std::stop_source>(0)) stop->request_stop();
   return nullptr;
 }
 
 // Starts to prepare a key. The arguments are (key, stop, memoryBytes, r1cs, program).
-napi_value start_preparation(Arguments& arguments, std::vector<std::shared_ptr<Bytes>> references,
-                             CallOptions options) {
+napi_value start_preparation(CallArguments& arguments,
+                             std::vector<std::shared_ptr<Bytes>> references, CallOptions options) {
   if (const auto stop = arguments.resource<std::stop_source>(1)) options.stop = *stop;
   auto work = [key = arguments.resource<zkp_key>(0), memory_bytes = arguments.size(2),
                r1cs = arguments.optional_resource<Bytes>(3),
@@ -206,7 +206,7 @@ napi_value start_preparation(Arguments& arguments, std::vector<std::shared_ptr<B
   return start(arguments, std::move(work), options);
 }
 
-napi_value prepare(Arguments& arguments) {
+napi_value prepare(CallArguments& arguments) {
   return start_preparation(arguments, arguments.resources<Bytes>(5),
                            {.listener = arguments.function(6),
                             .listens_to_progress = true,
@@ -215,17 +215,17 @@ napi_value prepare(Arguments& arguments) {
 }
 
 // A preparation that nobody has asked for must reveal nothing, by references or by the time of proofs.
-napi_value prepare_in_idle_time(Arguments& arguments) {
+napi_value prepare_in_idle_time(CallArguments& arguments) {
   return start_preparation(arguments, {}, {.in_idle_time = true, .timing = "default"});
 }
 
-napi_value needed_mib(Arguments& arguments) {
+napi_value needed_mib(CallArguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (!arguments.ok()) return nullptr;
   return to_javascript(arguments.env(), static_cast<double>(zkp_js_needed_mib(key.get())));
 }
 
-napi_value use_cache(Arguments& arguments) {
+napi_value use_cache(CallArguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (arguments.is_text(1)) {
     return start(arguments, [key, path = arguments.path(1)](const zkp_job* job) {
@@ -237,7 +237,7 @@ napi_value use_cache(Arguments& arguments) {
   });
 }
 
-napi_value check_cache(Arguments& arguments) {
+napi_value check_cache(CallArguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (!arguments.ok()) return nullptr;
   const Error error(zkp_key_check_cache(key.get()), zkp_error_free);
@@ -247,7 +247,7 @@ napi_value check_cache(Arguments& arguments) {
   return to_javascript(arguments.env(), failure_of(error));
 }
 
-napi_value check_safety(Arguments& arguments) {
+napi_value check_safety(CallArguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (!arguments.ok()) return nullptr;
   const Error error(zkp_key_check_safety(key.get()), zkp_error_free);
@@ -256,7 +256,7 @@ napi_value check_safety(Arguments& arguments) {
   return to_javascript(arguments.env(), failure_of(error));
 }
 
-napi_value save_cache(Arguments& arguments) {
+napi_value save_cache(CallArguments& arguments) {
   return start(arguments,
                [key = arguments.resource<zkp_key>(0), path = arguments.path(1)](const zkp_job*) {
                  return outcome_of(zkp_key_save_cache(key.get(), path.c_str()));
@@ -265,7 +265,7 @@ napi_value save_cache(Arguments& arguments) {
 
 // --- timing ---
 
-napi_value timing_of(Arguments& arguments) {
+napi_value timing_of(CallArguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (!arguments.ok()) return nullptr;
   napi_value name = nullptr;
@@ -273,7 +273,7 @@ napi_value timing_of(Arguments& arguments) {
   return name;
 }
 
-napi_value timing_warning(Arguments& arguments) {
+napi_value timing_warning(CallArguments& arguments) {
   auto work = [program = arguments.resource<zkp_program>(0)](const zkp_job* job) -> Outcome {
     zkp_buffer* text = nullptr;
     if (zkp_error* error = zkp_js_timing_warning(program.get(), job, &text))
@@ -285,7 +285,7 @@ napi_value timing_warning(Arguments& arguments) {
 
 // --- proofs ---
 
-napi_value calculate_witness(Arguments& arguments) {
+napi_value calculate_witness(CallArguments& arguments) {
   auto work = [program = arguments.resource<zkp_program>(0),
                inputs = arguments.text(1)](const zkp_job* job) -> Outcome {
     zkp_buffer* wtns = nullptr;
@@ -301,7 +301,7 @@ napi_value calculate_witness(Arguments& arguments) {
                 .reduce_inputs = arguments.is_true(4)});
 }
 
-napi_value prove(Arguments& arguments) {
+napi_value prove(CallArguments& arguments) {
   auto work = [key = arguments.resource<zkp_key>(0),
                wtns = arguments.resource<Bytes>(1)](const zkp_job* job) {
     return make_proof([&](zkp_buffer** proof, zkp_buffer** signals) {
@@ -311,7 +311,7 @@ napi_value prove(Arguments& arguments) {
   return start(arguments, std::move(work), {.timing = arguments.timing(2)});
 }
 
-napi_value full_prove(Arguments& arguments) {
+napi_value full_prove(CallArguments& arguments) {
   auto work = [key = arguments.resource<zkp_key>(0), program = arguments.resource<zkp_program>(1),
                inputs = arguments.text(2)](const zkp_job* job) {
     return make_proof([&](zkp_buffer** proof, zkp_buffer** signals) {
@@ -325,7 +325,7 @@ napi_value full_prove(Arguments& arguments) {
                 .reduce_inputs = arguments.is_true(5)});
 }
 
-napi_value verify(Arguments& arguments) {
+napi_value verify(CallArguments& arguments) {
   auto work = [verifier = arguments.resource<zkp_verifier>(0), signals = arguments.text(1),
                proof = arguments.text(2)](const zkp_job*) -> Outcome {
     const Error error(
@@ -343,7 +343,7 @@ napi_value verify(Arguments& arguments) {
 
 // Calls a function of for_javascript.h that takes `kCount` byte ranges, with handles of Bytes.
 template <auto function, std::size_t kCount>
-napi_value with_ranges(Arguments& arguments) {
+napi_value with_ranges(CallArguments& arguments) {
   std::array<std::shared_ptr<Bytes>, kCount> inputs;
   for (std::size_t i = 0; i < kCount; ++i) inputs[i] = arguments.resource<Bytes>(i);
   return start(arguments, [inputs](const zkp_job*) -> Outcome {
@@ -361,11 +361,11 @@ napi_value with_ranges(Arguments& arguments) {
 
 // Wraps a function as a method of the addon. C++ exceptions, which mean that memory or threads have
 // run out, become JavaScript errors.
-template <napi_value (*function)(Arguments&)>
+template <napi_value (*function)(CallArguments&)>
 napi_property_descriptor method(const char* name) {
   const napi_callback call = [](napi_env env, napi_callback_info info) -> napi_value {
     try {
-      Arguments arguments(env, info);
+      CallArguments arguments(env, info);
       return function(arguments);
     } catch (const std::bad_alloc&) {
       napi_throw_error(env, nullptr, "out of memory");

@@ -117,7 +117,7 @@ class Runner::Thread {
       try {
         outcome_ = call(work);
       } catch (const std::bad_alloc&) {
-        outcome_ = Failure{"out of memory"};
+        outcome_ = CallFailure{"out of memory"};
       }
       work = nullptr;
       napi_call_threadsafe_function(signal_, this, napi_tsfn_nonblocking);
@@ -217,7 +217,7 @@ void Runner::receive(Thread& thread) {
   }
   Outcome outcome = thread.take_outcome();
   const auto settle =
-      std::holds_alternative<Failure>(outcome) ? napi_reject_deferred : napi_resolve_deferred;
+      std::holds_alternative<CallFailure>(outcome) ? napi_reject_deferred : napi_resolve_deferred;
   settle(env_, thread.promise, to_javascript(env_, std::move(outcome)));
   if (thread.listener != nullptr) {
     napi_delete_reference(env_, std::exchange(thread.listener, nullptr));

@@ -52,7 +52,7 @@ napi_value make_value(napi_env env, Resource resource) {
   return object;
 }
 
-napi_value make_value(napi_env env, const Proof& proof) {
+napi_value make_value(napi_env env, const ProofTexts& proof) {
   napi_value object = nullptr;
   napi_create_object(env, &object);
   napi_set_named_property(env, object, "proof", make_text(env, proof.proof));
@@ -60,7 +60,7 @@ napi_value make_value(napi_env env, const Proof& proof) {
   return object;
 }
 
-napi_value make_value(napi_env env, const Failure& failure) {
+napi_value make_value(napi_env env, const CallFailure& failure) {
   napi_value error = nullptr;
   napi_create_error(env, nullptr, make_text(env, failure.message), &error);
   for (const auto& [name, text] :
@@ -76,28 +76,28 @@ napi_value to_javascript(napi_env env, Outcome outcome) {
   return std::visit([env](auto& value) { return make_value(env, std::move(value)); }, outcome);
 }
 
-Arguments::Arguments(napi_env env, napi_callback_info info) : env_(env) {
+CallArguments::CallArguments(napi_env env, napi_callback_info info) : env_(env) {
   std::size_t count = values_.size();
   napi_get_cb_info(env, info, &count, values_.data(), nullptr, nullptr);
 }
 
-void Arguments::refuse(const char* message) {
+void CallArguments::refuse(const char* message) {
   if (std::exchange(ok_, false)) napi_throw_type_error(env_, nullptr, message);
 }
 
-bool Arguments::has_type(std::size_t index, napi_valuetype wanted) const {
+bool CallArguments::has_type(std::size_t index, napi_valuetype wanted) const {
   napi_valuetype type = napi_undefined;
   return napi_typeof(env_, values_[index], &type) == napi_ok && type == wanted;
 }
 
-bool Arguments::is_true(std::size_t index) const {
+bool CallArguments::is_true(std::size_t index) const {
   bool value = false;
   return napi_get_value_bool(env_, values_[index], &value) == napi_ok && value;
 }
 
-bool Arguments::is_text(std::size_t index) const { return has_type(index, napi_string); }
+bool CallArguments::is_text(std::size_t index) const { return has_type(index, napi_string); }
 
-std::shared_ptr<Bytes> Arguments::text(std::size_t index) {
+std::shared_ptr<Bytes> CallArguments::text(std::size_t index) {
   std::size_t length = 0;
   if (napi_get_value_string_utf8(env_, values_[index], nullptr, 0, &length) != napi_ok) {
     refuse("want a string");
@@ -108,7 +108,7 @@ std::shared_ptr<Bytes> Arguments::text(std::size_t index) {
   return bytes;
 }
 
-std::string Arguments::path(std::size_t index) {
+std::string CallArguments::path(std::size_t index) {
   const auto bytes = text(index);
   if (!bytes) return {};
   std::string name(bytes->data(), bytes->size());
@@ -116,7 +116,7 @@ std::string Arguments::path(std::size_t index) {
   return name;
 }
 
-std::size_t Arguments::size(std::size_t index) {
+std::size_t CallArguments::size(std::size_t index) {
   std::int64_t number = 0;
   if (napi_get_value_int64(env_, values_[index], &number) != napi_ok || number < 0) {
     refuse("want a size");
@@ -125,12 +125,12 @@ std::size_t Arguments::size(std::size_t index) {
   return static_cast<std::size_t>(number);
 }
 
-napi_value Arguments::function(std::size_t index) {
+napi_value CallArguments::function(std::size_t index) {
   if (!has_type(index, napi_function)) refuse("want a function");
   return values_[index];
 }
 
-std::span<char> Arguments::array(std::size_t index) {
+std::span<char> CallArguments::array(std::size_t index) {
   napi_typedarray_type type = napi_int8_array;
   std::size_t length = 0;
   void* data = nullptr;
@@ -142,7 +142,7 @@ std::span<char> Arguments::array(std::size_t index) {
   return {static_cast<char*>(data), length};
 }
 
-std::vector<napi_value> Arguments::elements(std::size_t index) {
+std::vector<napi_value> CallArguments::elements(std::size_t index) {
   std::uint32_t length = 0;
   if (napi_get_array_length(env_, values_[index], &length) != napi_ok) refuse("want an array");
   std::vector<napi_value> found(length);
@@ -150,7 +150,7 @@ std::vector<napi_value> Arguments::elements(std::size_t index) {
   return found;
 }
 
-Resource* Arguments::handle_in(napi_value value) {
+Resource* CallArguments::handle_in(napi_value value) {
   napi_valuetype type = napi_undefined;
   bool is_handle = false;
   void* data = nullptr;

@@ -20,19 +20,19 @@ using Resource = std::variant<std::monostate, std::shared_ptr<Bytes>, std::share
                               std::shared_ptr<zkp_program>, std::shared_ptr<zkp_verifier>,
                               std::shared_ptr<std::stop_source>>;
 
-struct Proof {
+struct ProofTexts {
   std::string proof;
   std::string public_signals;
 };
 
 // `reason` and `subject` are the names that zkp_error_reason() and zkp_error_subject() return.
-struct Failure {
+struct CallFailure {
   std::string message;
   std::string_view reason = {};
   std::string_view subject = {};
 };
 
-using Outcome = std::variant<bool, double, Resource, Proof, Failure>;
+using Outcome = std::variant<bool, double, Resource, ProofTexts, CallFailure>;
 
 // Returns a boolean, a number, a handle, {proof, publicSignals} or an Error, or null if `env` is
 // ending.
@@ -40,9 +40,9 @@ napi_value to_javascript(napi_env env, Outcome outcome);
 
 // Reads the arguments of one call. If an argument has the wrong type, its accessor throws a
 // TypeError in JavaScript and returns an empty value, and ok() becomes false.
-class Arguments {
+class CallArguments {
  public:
-  Arguments(napi_env env, napi_callback_info info);
+  CallArguments(napi_env env, napi_callback_info info);
 
   napi_env env() const { return env_; }
   bool ok() const { return ok_; }

@@ -9,11 +9,11 @@ const prover::systems::ProofSystem& groth16_for(base::ByteView zkey) {
   return prover::engine::system_named(prover::engine::curve_of_file(zkey), statement::kGroth16);
 }
 
-base::Result<statement::Proof> compact_proof(const prover::systems::LoadedKey& key,
-                                             base::ByteView wtns) {
+base::Result<statement::JsonProof> compact_proof(const prover::systems::LoadedKey& key,
+                                                 base::ByteView wtns) {
   ZKP_TRY(const auto job, default_job());
   ZKP_TRY(const auto witness, prover::engine::read_witness(key, wtns));
-  ZKP_TRY(statement::Proof proof, prover::engine::prove(key, witness, job));
+  ZKP_TRY(statement::JsonProof proof, prover::engine::prove(key, witness, job));
   const auto is_space = [](char letter) { return letter == ' ' || letter == '\n'; };
   std::erase_if(proof.proof_json, is_space);  // No string in a proof contains white space.
   std::erase_if(proof.public_signals_json, is_space);

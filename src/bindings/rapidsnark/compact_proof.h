@@ -9,7 +9,7 @@ namespace zkp::bindings {
 const prover::systems::ProofSystem& groth16_for(base::ByteView zkey);
 
 // Proves a witness (.wtns) with engine::prove(), and returns JSON without white space.
-base::Result<statement::Proof> compact_proof(const prover::systems::LoadedKey& key,
-                                             base::ByteView wtns);
+base::Result<statement::JsonProof> compact_proof(const prover::systems::LoadedKey& key,
+                                                 base::ByteView wtns);
 
 }  // namespace zkp::bindings

@@ -83,7 +83,7 @@ Status find_public_size(base::ByteView zkey, Size* public_size) {
   return {};
 }
 
-struct Request {
+struct ProveCall {
   const void* wtns;
   Size wtns_size;
   char* proof_json;
@@ -92,7 +92,7 @@ struct Request {
   Size* public_size;
 };
 
-Status prove_into(const HeldKey& held, const Request& request, int& code) {
+Status prove_into(const HeldKey& held, const ProveCall& request, int& code) {
   const auto& [wtns, wtns_size, proof_json, proof_size, public_json, public_size] = request;
   ZKP_CHECK(require(proof_json, "the buffer for the proof"));
   ZKP_CHECK(require(proof_size, "the size of the proof"));
@@ -130,7 +130,7 @@ Status prove_into(const HeldKey& held, const Request& request, int& code) {
 
 // Sets `code` unless a text is malformed or the key is refused. If the environment allows an unsafe
 // key, its flaw is returned for a valid proof.
-Status verify_texts(const statement::Proof& proof, std::string_view key_json, bool is_lenient,
+Status verify_texts(const statement::JsonProof& proof, std::string_view key_json, bool is_lenient,
                     int& code) {
   namespace engine = prover::engine;
   ZKP_TRY(const auto job, default_job());

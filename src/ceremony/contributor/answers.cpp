@@ -64,7 +64,7 @@ base::Result<TurnAnswer> TurnAnswer::from_json(const nlohmann::json& answer,
   if (read.state == "turn") {
     const nlohmann::json& turn = member_of(answer, "turn");
     const auto& circuits = beginning.circuits;
-    const auto circuit = std::ranges::find(circuits, text_of(turn, "circuit"), &Circuit::name);
+    const auto circuit = std::ranges::find(circuits, text_of(turn, "circuit"), &Track::name);
     read.turn = {static_cast<std::size_t>(circuit - circuits.begin()), number_of(turn, "position"),
                  number_of(turn, "head_bytes"), number_of(turn, "received_bytes")};
     if (circuit == circuits.end() || read.turn->head_bytes - 1 >= kMaxHeadBytes) {

@@ -14,13 +14,13 @@ namespace zkp::ceremony::contributor {
 namespace {
 
 // Reads the receipt of an earlier run, and never replaces another file.
-base::Result<Receipt> open_receipt(const std::filesystem::path& path,
-                                   const CeremonyStatus& status) {
+base::Result<TurnReceipt> open_receipt(const std::filesystem::path& path,
+                                       const CeremonyStatus& status) {
   if (std::error_code missing; !std::filesystem::exists(path, missing))
-    return Receipt{.entries = {status.first}};
+    return TurnReceipt{.entries = {status.first}};
   ZKP_TRY(const auto file, files::UserFile::open(path, files::Kind::json));
   const auto object = nlohmann::json::parse(file.text(), nullptr, false);
-  auto receipt = Receipt::parse(file.text());
+  auto receipt = TurnReceipt::parse(file.text());
   if (object.contains("url") && receipt.ok() && !receipt->entries.empty() &&
       receipt->entries[0].hash == status.first.hash) {
     return receipt;
@@ -31,23 +31,23 @@ base::Result<Receipt> open_receipt(const std::filesystem::path& path,
           " exists, and is no receipt of this ceremony. Choose another file with --receipt"};
 }
 
-bool has_circuit(const Receipt& receipt, const Circuit& circuit) {
+bool has_circuit(const TurnReceipt& receipt, const Track& circuit) {
   return std::ranges::any_of(receipt.entries, [&](const Entry& entry) {
     return entry.as<Contribution>() != nullptr && entry.as<Contribution>()->circuit == circuit.name;
   });
 }
 
-bool is_complete(const Receipt& receipt, const Beginning& beginning) {
+bool is_complete(const TurnReceipt& receipt, const Beginning& beginning) {
   return std::ranges::all_of(beginning.circuits,
                              [&](const auto& circuit) { return has_circuit(receipt, circuit); });
 }
 
-class Session {
+class Participation {
  public:
-  Session(TurnWork::Context context, const ContributorOptions& options, Receipt receipt)
+  Participation(TurnWork::Context context, const ContributeOptions& options, TurnReceipt receipt)
       : context_(std::move(context)), options_(options), receipt_(std::move(receipt)) {}
 
-  base::Result<Receipt> run() {
+  base::Result<TurnReceipt> run() {
     ZKP_CHECK(save_receipt());
     const base::Status status = take_turns();
     if (!status.ok()) {  // Nobody should wait for us.
@@ -121,7 +121,7 @@ class Session {
 
   base::Result<nlohmann::json> take_turn(const TurnAnswer& answer) {
     ahead_ = SIZE_MAX;
-    const Circuit& circuit = context_.beginning.circuits[answer.turn->circuit];
+    const Track& circuit = context_.beginning.circuits[answer.turn->circuit];
     if (has_circuit(receipt_, circuit)) {
       return base::Error{base::ErrorCode::failed_precondition,
                          fmt::format("the coordinator asks for a contribution to {}, but {} has "
@@ -195,8 +195,8 @@ class Session {
   }
 
   const TurnWork::Context context_;
-  const ContributorOptions& options_;
-  Receipt receipt_;
+  const ContributeOptions& options_;
+  TurnReceipt receipt_;
   std::optional<TurnWork> work_;
   std::string revision_, problem_, last_said_;
   std::size_t ahead_ = SIZE_MAX;
@@ -205,11 +205,11 @@ class Session {
 
 }  // namespace
 
-base::Result<Receipt> contribute(const RemoteCeremony& remote, const CeremonyStatus& status,
-                                 const ContributorOptions& options, const prover::Job& job) {
+base::Result<TurnReceipt> contribute(const RemoteCeremony& remote, const CeremonyStatus& status,
+                                     const ContributeOptions& options, const prover::Job& job) {
   const Beginning& beginning = status.beginning();
   ZKP_TRY(const auto* hosting, hosting_of(beginning));
-  ZKP_TRY(Receipt receipt, open_receipt(options.receipt, status));
+  ZKP_TRY(TurnReceipt receipt, open_receipt(options.receipt, status));
   if (is_complete(receipt, beginning)) {
     const auto is_own = [&](const Entry& entry) {
       const Contribution* const contribution = entry.as<Contribution>();
@@ -226,9 +226,9 @@ base::Result<Receipt> contribute(const RemoteCeremony& remote, const CeremonySta
   if (status.announcement) receipt.add(*status.announcement);
   std::vector headers = {"X-Invitation: " + options.token,
                          "X-Session: " + base::random_id(job.random)};
-  return Session({remote, std::move(headers), beginning, hosting->turns(beginning.phase),
-                  options.entropy, job},
-                 options, std::move(receipt))
+  return Participation({remote, std::move(headers), beginning, hosting->turns(beginning.phase),
+                        options.entropy, job},
+                       options, std::move(receipt))
       .run();
 }
 

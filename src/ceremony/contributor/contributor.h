@@ -8,7 +8,7 @@
 
 namespace zkp::ceremony::contributor {
 
-struct ContributorOptions {
+struct ContributeOptions {
   std::string token, name, entropy;
   std::filesystem::path receipt;
   std::function<void(const std::string& line)> say;  // It tells the user what happens.
@@ -17,7 +17,7 @@ struct ContributorOptions {
 // Waits for a turn with each circuit, and contributes. It outlasts restarts of the coordinator and
 // lost turns. The receipt's file is kept up to date, so a later call goes on after any error.
 // Returns the receipt once it has all circuits. Fails with conflict if the invitation was used before.
-base::Result<Receipt> contribute(const RemoteCeremony& remote, const CeremonyStatus& status,
-                                 const ContributorOptions& options, const prover::Job& job);
+base::Result<TurnReceipt> contribute(const RemoteCeremony& remote, const CeremonyStatus& status,
+                                     const ContributeOptions& options, const prover::Job& job);
 
 }  // namespace zkp::ceremony::contributor

@@ -32,9 +32,7 @@ class TurnWork {
   base::Result<nlohmann::json> send(std::uint64_t offset);
 
  private:
-  [[nodiscard]] const Circuit& circuit() const {
-    return context_.beginning.circuits[turn_.circuit];
-  }
+  [[nodiscard]] const Track& circuit() const { return context_.beginning.circuits[turn_.circuit]; }
   [[nodiscard]] io::HttpRequest request_for(const char* method, const char* path) const;
   base::Result<base::Bytes> download(turns::ByteRange range) const;
   base::Status begin();

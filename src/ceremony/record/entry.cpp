@@ -77,11 +77,11 @@ class Members {
   base::Status& status_;
 };
 
-Circuit read_circuit(const Members& in, Phase phase) {
-  Circuit circuit{.name = in.text("name"),
-                  .r1cs = phase == Phase::key ? in.digest("r1cs") : FileDigest(),
-                  .first = in.digest("first"),
-                  .start = {.point_bytes = in.number("point_bytes", kMaxFileBytes)}};
+Track read_circuit(const Members& in, Phase phase) {
+  Track circuit{.name = in.text("name"),
+                .r1cs = phase == Phase::key ? in.digest("r1cs") : FileDigest(),
+                .first = in.digest("first"),
+                .start = {.point_bytes = in.number("point_bytes", kMaxFileBytes)}};
   in.check(check_circuit_name(circuit.name));
   std::ranges::copy(base::from_hex(in.hex("hash", kHashBytes)).value(), circuit.start.hash.begin());
   return circuit;
@@ -103,8 +103,8 @@ Beginning read_beginning(const Members& in) {
     return beginning;
   }
   for (const Json& item : circuits) {
-    Circuit circuit = read_circuit(in.inside(item), beginning.phase);
-    if (std::ranges::count(beginning.circuits, circuit.name, &Circuit::name) > 0) {
+    Track circuit = read_circuit(in.inside(item), beginning.phase);
+    if (std::ranges::count(beginning.circuits, circuit.name, &Track::name) > 0) {
       in.fail("circuits", "different names");
     }
     beginning.circuits.push_back(std::move(circuit));
@@ -169,7 +169,7 @@ Json json_of(const Beginning& beginning) {
               {"phase", static_cast<unsigned>(beginning.phase)},
               {"public_key", beginning.public_key}};
   if (has_inputs) object["powers"] = json_of(beginning.powers);
-  for (const Circuit& circuit : beginning.circuits) {
+  for (const Track& circuit : beginning.circuits) {
     Json item{{"name", circuit.name},
               {"first", json_of(circuit.first)},
               {"hash", base::to_hex(circuit.start.hash)},

@@ -32,7 +32,7 @@ struct FileDigest {
 };
 
 // A file that contributions go to: the key of one circuit, or in phase 1 the powers of tau.
-struct Circuit {
+struct Track {
   std::string name;
   FileDigest r1cs;   // It is empty in phase 1.
   FileDigest first;  // The file before the first contribution.
@@ -45,7 +45,7 @@ struct Beginning {
   Phase phase = Phase::key;
   std::string public_key;
   FileDigest powers;  // It is empty in phase 1.
-  std::vector<Circuit> circuits;
+  std::vector<Track> circuits;
 };
 
 // Names the future public value that will be the beacon. A later announcement replaces it.

@@ -51,9 +51,9 @@ bool has_json(std::string_view text) {
          (brace == text.find_first_not_of(" \t\r\n") || text.find("signature") != kNone);
 }
 
-base::Result<Receipt> receipt_from_json(const nlohmann::json& object) {
+base::Result<TurnReceipt> receipt_from_json(const nlohmann::json& object) {
   if (!object.is_object()) return no_receipt();
-  Receipt receipt{.is_of_contributor = object.contains("url")};
+  TurnReceipt receipt{.is_of_contributor = object.contains("url")};
   if (!object.contains("entries")) {
     ZKP_TRY(const Entry entry, Entry::from_json(object));
     receipt.add(entry);
@@ -135,7 +135,7 @@ class Comparer {
     return true;
   }
 
-  Comparison result;
+  ReceiptCheck result;
 
  private:
   void compare_contribution(const Contribution& seen) {
@@ -182,10 +182,11 @@ class Comparer {
 
 }  // namespace
 
-base::Result<Receipt> Receipt::parse(std::string_view text) {
+base::Result<TurnReceipt> TurnReceipt::parse(std::string_view text) {
   if (!has_json(text)) {
-    Receipt receipt{.hashes = find_hashes(text),
-                    .is_of_contributor = text.find("](record.jsonl)") == std::string_view::npos};
+    TurnReceipt receipt{
+        .hashes = find_hashes(text),
+        .is_of_contributor = text.find("](record.jsonl)") == std::string_view::npos};
     if (receipt.hashes.empty()) return no_receipt();
     return receipt;
   }
@@ -196,21 +197,21 @@ base::Result<Receipt> Receipt::parse(std::string_view text) {
   if (whole.ok()) return receipt_from_json(*whole);
   if (!base::parse_json(text.substr(0, text.find('\n'))).ok()) return whole.error();
   ZKP_TRY(std::vector<Entry> entries, parse_entry_lines(text));
-  return Receipt{.entries = std::move(entries), .is_record = true, .is_of_contributor = false};
+  return TurnReceipt{.entries = std::move(entries), .is_record = true, .is_of_contributor = false};
 }
 
-std::string Receipt::text() const {
+std::string TurnReceipt::text() const {
   nlohmann::ordered_json object{{"url", url}, {"entries", nlohmann::ordered_json::array()}};
   for (const Entry& entry : entries) object["entries"].push_back(entry.json());
   if (!sent.empty()) object["sent"] = sent;
   return object.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
 }
 
-void Receipt::add(const Entry& entry) {
+void TurnReceipt::add(const Entry& entry) {
   if (std::ranges::count(entries, entry.hash, &Entry::hash) == 0) entries.push_back(entry);
 }
 
-Comparison compare(const Receipt& receipt, const Record& record) {
+ReceiptCheck compare(const TurnReceipt& receipt, const Record& record) {
   Comparer comparer(record);
   for (const Entry& entry : receipt.entries) {
     if (!comparer.compare_entry(entry)) break;

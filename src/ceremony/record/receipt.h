@@ -6,10 +6,10 @@ namespace zkp::ceremony {
 
 // What somebody has seen of a ceremony: signed entries, and the hashes of contributions. It has no
 // secret, and is meant to be published.
-struct Receipt {
+struct TurnReceipt {
   // Reads what text() has written, one entry, an answer of the coordinator, a copy of a record, or
   // the hashes that snarkjs has printed. Fails with invalid_argument.
-  static base::Result<Receipt> parse(std::string_view text);
+  static base::Result<TurnReceipt> parse(std::string_view text);
   [[nodiscard]] std::string text() const;
 
   // Adds the entry, unless the receipt has it.
@@ -27,11 +27,11 @@ struct Receipt {
   bool is_of_contributor = true;
 };
 
-struct Comparison {
+struct ReceiptCheck {
   std::vector<Fault> faults;
   std::vector<const Contribution*> found;  // They belong to the record.
 };
 // Checks that the record has all that the receipt says, and the same history before it.
-Comparison compare(const Receipt& receipt, const Record& record);
+ReceiptCheck compare(const TurnReceipt& receipt, const Record& record);
 
 }  // namespace zkp::ceremony

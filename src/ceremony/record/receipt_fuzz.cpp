@@ -4,9 +4,9 @@
 // must be read back from its usual form.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace zkp::ceremony;
-  const auto receipt = Receipt::parse(zkp::base::as_text({data, size}));
+  const auto receipt = TurnReceipt::parse(zkp::base::as_text({data, size}));
   if (!receipt.ok()) return 0;
-  const Receipt again = Receipt::parse(receipt->text()).value();
+  const TurnReceipt again = TurnReceipt::parse(receipt->text()).value();
   ZKP_ASSERT(std::ranges::equal(again.entries, receipt->entries, {}, &Entry::hash, &Entry::hash));
   Record record;
   static_cast<void>(record.extend(receipt->entries));

@@ -84,7 +84,7 @@ std::optional<Fault> Record::find_fault_of_contribution(const Entry& next) const
 }
 
 std::optional<std::size_t> Record::find_circuit(std::string_view name) const {
-  const auto found = std::ranges::find(circuits(), name, &Circuit::name);
+  const auto found = std::ranges::find(circuits(), name, &Track::name);
   if (found == circuits().end()) return {};
   return static_cast<std::size_t>(found - circuits().begin());
 }

@@ -30,7 +30,7 @@ class Record {
 
   // All further functions require that there is an entry.
   [[nodiscard]] const Beginning& beginning() const { return *entries_.front().as<Beginning>(); }
-  [[nodiscard]] const std::vector<Circuit>& circuits() const { return beginning().circuits; }
+  [[nodiscard]] const std::vector<Track>& circuits() const { return beginning().circuits; }
   [[nodiscard]] std::optional<std::size_t> find_circuit(std::string_view name) const;
   // These return the latest entry of their kind, or null.
   [[nodiscard]] const Entry* announcement() const { return announcement_; }

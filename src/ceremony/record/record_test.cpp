@@ -47,7 +47,7 @@ std::vector<std::string> faults_of(const std::string& receipt, std::vector<Entry
   Record record;
   EXPECT_FALSE(record.extend(std::move(entries)));
   std::vector<std::string> kinds;
-  for (const Fault& fault : compare(Receipt::parse(receipt).value(), record).faults) {
+  for (const Fault& fault : compare(TurnReceipt::parse(receipt).value(), record).faults) {
     kinds.emplace_back(fault.kind);
   }
   return kinds;
@@ -113,8 +113,8 @@ TEST(Receipt, HasTheSameEffectInEachForm) {
   std::string printed = "Circuit Hash:\n" + digits_of(7, 128) + "\nContribution Hash:";
   for (std::size_t i = 0; i < hash.size(); i += 8) printed += "\t" + hash.substr(i, 8);
   for (const std::string& text :
-       {Receipt{.entries = seen}.text(), lines_of(seen), seen.back().json().dump(2), printed,
-        "0x" + hash, "My receipt:\n```json\n" + Receipt{.entries = seen}.text() + "```\n",
+       {TurnReceipt{.entries = seen}.text(), lines_of(seen), seen.back().json().dump(2), printed,
+        "0x" + hash, "My receipt:\n```json\n" + TurnReceipt{.entries = seen}.text() + "```\n",
         "# A copy\n" + lines_of(seen)}) {
     SCOPED_TRACE(text);
     EXPECT_THAT(faults_of(text, entries_by({1, 2})), IsEmpty());
@@ -122,12 +122,12 @@ TEST(Receipt, HasTheSameEffectInEachForm) {
   }
   EXPECT_THAT(faults_of(lines_of(seen), entries_by({2, 1})),
               ElementsAre("reordered_contribution", "two_histories"));
-  EXPECT_FALSE(Receipt::parse(hash.substr(1)).ok());
-  EXPECT_FALSE(Receipt::parse(Receipt{.entries = seen}.text().substr(1)).ok());
+  EXPECT_FALSE(TurnReceipt::parse(hash.substr(1)).ok());
+  EXPECT_FALSE(TurnReceipt::parse(TurnReceipt{.entries = seen}.text().substr(1)).ok());
 }
 
 TEST(Receipt, AHashThatWasOnlySentProvesNothing) {
-  const Receipt receipt{.entries = entries_by({}), .sent = {digits_of(1, 128)}};
+  const TurnReceipt receipt{.entries = entries_by({}), .sent = {digits_of(1, 128)}};
   EXPECT_THAT(faults_of(receipt.text(), entries_by({2})), IsEmpty());
 }
 

@@ -83,7 +83,7 @@ base::Status Admission::count_stranger(const std::string& id, const std::string&
   return {};
 }
 
-base::Result<Caller> Admission::identify(const Credentials& credentials, Time now) {
+base::Result<Participant> Admission::identify(const Credentials& credentials, Time now) {
   const auto denied = [](const char* text) {
     return base::Error{base::ErrorCode::permission_denied, text};
   };
@@ -91,8 +91,8 @@ base::Result<Caller> Admission::identify(const Credentials& credentials, Time no
     return base::Error{base::ErrorCode::invalid_argument,
                        "want a session of 32 hexadecimal digits"};
   }
-  Caller caller{.id = contributor_of(credentials.token),
-                .session = std::string(credentials.session)};
+  Participant caller{.id = contributor_of(credentials.token),
+                     .session = std::string(credentials.session)};
   const std::lock_guard lock(mutex_);
   follow_invitations();
   if (const auto invitation = invitations_.find(caller.id); invitation != invitations_.end()) {

@@ -38,7 +38,7 @@ class Admission {
   // Fails with resource_exhausted if the address has sent too many requests in this second.
   base::Status count_request(const std::string& address, Time now);
   // Fails with permission_denied, invalid_argument, or resource_exhausted.
-  base::Result<Caller> identify(const Credentials& credentials, Time now);
+  base::Result<Participant> identify(const Credentials& credentials, Time now);
   // Returns false if the contributor's invitation was revoked.
   bool is_admitted(const std::string& contributor);
 

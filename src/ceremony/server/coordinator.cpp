@@ -152,7 +152,8 @@ std::uint64_t CeremonyCoordinator::record_bytes() {
   });
 }
 
-base::Result<View> CeremonyCoordinator::visit(const Caller& caller, const VisitRequest& request,
+base::Result<View> CeremonyCoordinator::visit(const Participant& caller,
+                                              const VisitRequest& request,
                                               std::function<void()> wake) {
   return step([&](Now now) -> base::Result<View> {
     if (!request.after) follow_other_commands(now);
@@ -163,15 +164,16 @@ base::Result<View> CeremonyCoordinator::visit(const Caller& caller, const VisitR
   });
 }
 
-View CeremonyCoordinator::view(const Caller& caller) {
+View CeremonyCoordinator::view(const Participant& caller) {
   return step([&](Now now) { return scheduler_.view_of(caller, now); });
 }
 
-void CeremonyCoordinator::leave(const Caller& caller) {
+void CeremonyCoordinator::leave(const Participant& caller) {
   step([&](Now now) { scheduler_.leave(caller, now); });
 }
 
-base::Result<Content> CeremonyCoordinator::challenge(const Caller& caller, const TurnName& name) {
+base::Result<Content> CeremonyCoordinator::challenge(const Participant& caller,
+                                                     const TurnName& name) {
   return step([&](Now now) -> base::Result<Content> {
     ZKP_TRY(const std::size_t circuit, scheduler_.find_turn(caller, name, now));
     const auto& layout = scheduler_.layout_of(circuit);
@@ -179,34 +181,35 @@ base::Result<Content> CeremonyCoordinator::challenge(const Caller& caller, const
   });
 }
 
-base::Result<std::shared_ptr<Upload>> CeremonyCoordinator::begin_part(const Caller& caller,
-                                                                      const TurnName& name,
-                                                                      ByteRange whole) {
-  return step([&](Now now) -> base::Result<std::shared_ptr<Upload>> {
+base::Result<std::shared_ptr<TurnUpload>> CeremonyCoordinator::begin_part(const Participant& caller,
+                                                                          const TurnName& name,
+                                                                          ByteRange whole) {
+  return step([&](Now now) -> base::Result<std::shared_ptr<TurnUpload>> {
     ZKP_TRY(const TurnScheduler::UploadId id, scheduler_.begin_part(caller, name, whole, now));
     carry_out_effects();  // A new upload has discarded the one before it.
-    std::shared_ptr<Upload>& upload = files_[id.circuit].upload;
+    std::shared_ptr<TurnUpload>& upload = files_[id.circuit].upload;
     if (upload) return upload;
     auto file = base::NewFile::create_unnamed(folder_.private_path());
     if (!file.ok()) return scheduler_.note_progress(caller, id, 0, file.error(), now).error();
-    return upload = std::make_shared<Upload>(*std::move(file), id, whole.size);
+    return upload = std::make_shared<TurnUpload>(*std::move(file), id, whole.size);
   });
 }
 
-base::Status CeremonyCoordinator::note_progress(const Caller& caller, const Upload& upload,
+base::Status CeremonyCoordinator::note_progress(const Participant& caller, const TurnUpload& upload,
                                                 const base::Status& stored) {
   return step([&](Now now) {
     return scheduler_.note_progress(caller, upload.id(), upload.received_bytes(), stored, now);
   });
 }
 
-base::Result<TurnScheduler::Check> CeremonyCoordinator::begin_check(const Caller& caller,
-                                                                    const Upload& upload) {
+base::Result<TurnScheduler::Check> CeremonyCoordinator::begin_check(const Participant& caller,
+                                                                    const TurnUpload& upload) {
   return step([&](Now now) { return scheduler_.begin_check(caller, upload.id(), now); });
 }
 
 // The cryptography and the writes to the disk happen between the steps, so requests do not wait.
-base::Status CeremonyCoordinator::accept(const TurnScheduler::Check& check, const Upload& upload) {
+base::Status CeremonyCoordinator::accept(const TurnScheduler::Check& check,
+                                         const TurnUpload& upload) {
   Contribution contribution = check.claim;
   ZKP_TRY(const auto file,
           base::MappedFile::open(file_path(check.circuit, contribution.position - 1)));
@@ -229,7 +232,8 @@ base::Status CeremonyCoordinator::accept(const TurnScheduler::Check& check, cons
   return step([&](Now now) { return follow_record(lock, now); });
 }
 
-base::Status CeremonyCoordinator::check(const TurnScheduler::Check& check, const Upload& upload) {
+base::Status CeremonyCoordinator::check(const TurnScheduler::Check& check,
+                                        const TurnUpload& upload) {
   const auto began = std::chrono::steady_clock::now();
   const base::Status outcome = accept(check, upload);
   ZKP_CHECK(step([&](Now now) { return scheduler_.end_check(check, outcome, now); }));

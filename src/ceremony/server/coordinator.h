@@ -33,28 +33,29 @@ class CeremonyCoordinator {
 
   // `wake` is called at most once, when there may be news. It must be quick, and must not call the
   // coordinator.
-  base::Result<View> visit(const Caller& caller, const VisitRequest& request,
+  base::Result<View> visit(const Participant& caller, const VisitRequest& request,
                            std::function<void()> wake);
-  [[nodiscard]] View view(const Caller& caller);
-  void leave(const Caller& caller);
+  [[nodiscard]] View view(const Participant& caller);
+  void leave(const Participant& caller);
   void wake_all();
 
-  base::Result<Content> challenge(const Caller& caller, const TurnName& name);
-  base::Result<std::shared_ptr<Upload>> begin_part(const Caller& caller, const TurnName& name,
-                                                   ByteRange whole);
-  base::Status note_progress(const Caller& caller, const Upload& upload,
+  base::Result<Content> challenge(const Participant& caller, const TurnName& name);
+  base::Result<std::shared_ptr<TurnUpload>> begin_part(const Participant& caller,
+                                                       const TurnName& name, ByteRange whole);
+  base::Status note_progress(const Participant& caller, const TurnUpload& upload,
                              const base::Status& stored);
-  base::Result<TurnScheduler::Check> begin_check(const Caller& caller, const Upload& upload);
+  base::Result<TurnScheduler::Check> begin_check(const Participant& caller,
+                                                 const TurnUpload& upload);
   // Checks the upload, and returns once the contribution is on disk.
   // REQUIRES: no other check is running.
-  base::Status check(const TurnScheduler::Check& check, const Upload& upload);
+  base::Status check(const TurnScheduler::Check& check, const TurnUpload& upload);
 
  private:
   using Now = TurnScheduler::Now;
   // The latest file of a circuit, and what is arriving for it.
   struct Files {
     std::shared_ptr<const base::File> latest;
-    std::shared_ptr<Upload> upload;
+    std::shared_ptr<TurnUpload> upload;
   };
 
   CeremonyCoordinator(Folder& folder, const turns::Turns& turns,
@@ -63,7 +64,7 @@ class CeremonyCoordinator {
   // Calls event(now) with mutex_ locked, carries out its effects, and returns its result.
   template <class Event>
   auto step(const Event& event);
-  base::Status accept(const TurnScheduler::Check& check, const Upload& upload);
+  base::Status accept(const TurnScheduler::Check& check, const TurnUpload& upload);
   [[nodiscard]] std::filesystem::path file_path(std::size_t circuit,
                                                 std::size_t contributions) const;
 

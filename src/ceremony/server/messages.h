@@ -7,7 +7,7 @@
 namespace zkp::ceremony::server {
 
 // Somebody who may contribute.
-struct Caller {
+struct Participant {
   std::string id;          // The record calls this the contributor.
   std::string fixed_name;  // If it is not empty, the invitation or the login has set the name.
   std::string session;

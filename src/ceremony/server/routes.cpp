@@ -105,7 +105,7 @@ void Routes::join() {
   disk_.join();
 }
 
-base::Result<Caller> Routes::identify(const Request& request) {
+base::Result<Participant> Routes::identify(const Request& request) {
   const std::string& login_header = parts_.admission.options().login_header;
   const auto is_login = [&](const auto& header) {
     return base::equal_without_case(header.first, login_header);
@@ -159,20 +159,20 @@ Routes::Reply Routes::public_file(const Request& request) {
 }
 
 Routes::Reply Routes::look(const Request& request) {
-  ZKP_TRY(const Caller caller, identify(request));
+  ZKP_TRY(const Participant caller, identify(request));
   View view = parts_.coordinator.view(caller);
   view.name = caller.fixed_name;
   return json_response(view.json({}));
 }
 
 Routes::Reply Routes::leave(const Request& request) {
-  ZKP_TRY(const Caller caller, identify(request));
+  ZKP_TRY(const Participant caller, identify(request));
   parts_.coordinator.leave(caller);
   return json_response(nlohmann::ordered_json::object());
 }
 
 Routes::Reply Routes::challenge(const Request& request) {
-  ZKP_TRY(const Caller caller, identify(request));
+  ZKP_TRY(const Participant caller, identify(request));
   ZKP_TRY(const TurnName name, turn_name_of(request));
   ZKP_TRY(Content content, parts_.coordinator.challenge(caller, name));
   return downloads_.respond(request, std::move(content), {caller.id, /*is_public=*/false});
@@ -197,7 +197,7 @@ http::Awaitable<Routes::Reply> Routes::turn(const Request& request) {
 }
 
 // What has arrived before an interruption is kept.
-http::Awaitable<base::Status> Routes::receive(const Caller& caller, Upload& upload,
+http::Awaitable<base::Status> Routes::receive(const Participant& caller, TurnUpload& upload,
                                               std::uint64_t offset, http::BodySource& body) {
   constexpr std::size_t kBufferBytes = 256 << 10;
   std::string buffer;
@@ -232,7 +232,7 @@ http::Awaitable<Routes::Reply> Routes::response(const Request& request, http::Bo
   if (!whole.ok()) co_return whole.error();
   const auto part = parts_.coordinator.begin_part(*caller, *name, *whole);
   if (!part.ok()) co_return part.error();
-  Upload& upload = **part;
+  TurnUpload& upload = **part;
   base::Status status = co_await receive(*caller, upload, whole->offset, body);
   // The check goes on even if the client has gone, because it can ask for the result later.
   if (upload.received_bytes() == upload.size_bytes()) {

@@ -28,7 +28,7 @@ class Routes {
   using Request = io::http::Request;
   using Reply = base::Result<io::http::Response>;
 
-  base::Result<Caller> identify(const Request& request);
+  base::Result<Participant> identify(const Request& request);
   Reply status(const Request& request);
   Reply public_file(const Request& request);
   Reply look(const Request& request);
@@ -36,7 +36,7 @@ class Routes {
   Reply challenge(const Request& request);
   io::http::Awaitable<Reply> turn(const Request& request);
   io::http::Awaitable<Reply> response(const Request& request, io::http::BodySource& body);
-  io::http::Awaitable<base::Status> receive(const Caller& caller, Upload& upload,
+  io::http::Awaitable<base::Status> receive(const Participant& caller, TurnUpload& upload,
                                             std::uint64_t offset, io::http::BodySource& body);
 
   const Parts parts_;

@@ -39,7 +39,7 @@ base::Result<http::Server::Options> http_options_of(const ServerOptions& options
   return http;
 }
 
-class RunningServer final : public Server {
+class RunningServer final : public CeremonyServer {
  public:
   RunningServer(Folder folder, base::FolderLock lock)
       : lock_(std::move(lock)), folder_(std::move(folder)) {}
@@ -109,8 +109,9 @@ class RunningServer final : public Server {
 
 }  // namespace
 
-base::Result<std::unique_ptr<Server>> Server::start(Folder folder, const ServerOptions& options,
-                                                    const prover::Job& job) {
+base::Result<std::unique_ptr<CeremonyServer>> CeremonyServer::start(Folder folder,
+                                                                    const ServerOptions& options,
+                                                                    const prover::Job& job) {
   // queue_of_server() takes this lock for a moment.
   constexpr int kAttempts = 5;
   auto lock = base::FolderLock::take(folder.private_path());

@@ -38,13 +38,14 @@ struct ServerOptions {
   std::optional<base::Duration> turn_time = {};
 };
 
-class Server {
+class CeremonyServer {
  public:
   // Fails with unavailable if another server has the folder or the address.
   // REQUIRES: `job` outlives the server, and is stopped before the server is destroyed.
-  static base::Result<std::unique_ptr<Server>> start(Folder folder, const ServerOptions& options,
-                                                     const prover::Job& job);
-  virtual ~Server() = default;
+  static base::Result<std::unique_ptr<CeremonyServer>> start(Folder folder,
+                                                             const ServerOptions& options,
+                                                             const prover::Job& job);
+  virtual ~CeremonyServer() = default;
 
   // Returns the public URL, or else that of the address that it listens on. It ends with a slash.
   [[nodiscard]] virtual std::string url() const = 0;

@@ -8,7 +8,7 @@ namespace zkp::ceremony::server {
 namespace {
 
 // A phone on a slow network needs about a third of this.
-Queue::TimeLimits time_limits_of(const Circuit& circuit) {
+Queue::TimeLimits time_limits_of(const Track& circuit) {
   const auto time_for = [](std::uint64_t bytes) { return std::chrono::seconds(10 * bytes >> 20); };
   return {.by_program = std::chrono::minutes(2) + time_for(circuit.start.point_bytes),
           .by_hand = std::chrono::minutes(10) + time_for(circuit.first.size_bytes)};
@@ -17,7 +17,7 @@ Queue::TimeLimits time_limits_of(const Circuit& circuit) {
 Queue::Options queue_options_of(const Record& record, const TurnScheduler::Options& options) {
   Queue::Options queue{
       .circuits = {}, .silence = options.silence, .max_waiting = options.max_waiting};
-  for (const Circuit& circuit : record.circuits()) {
+  for (const Track& circuit : record.circuits()) {
     queue.circuits.push_back(options.turn_time
                                  ? Queue::TimeLimits{*options.turn_time, *options.turn_time}
                                  : time_limits_of(circuit));
@@ -108,7 +108,7 @@ void TurnScheduler::restore(const SavedQueue& queue, Now now) {
     queue_.restore(id, needs_of(id), circuit < lanes_.size() ? circuit : std::nullopt, now.steady);
 }
 
-base::Status TurnScheduler::visit(const Caller& caller, const VisitRequest& request, Now now) {
+base::Status TurnScheduler::visit(const Participant& caller, const VisitRequest& request, Now now) {
   std::vector<bool> needs = needs_of(caller.id);
   if (std::ranges::count(needs, true) == 0 || !record_.is_open(now.wall)) return {};
   const Record::Entries earlier = record_.contributions_of(caller.id);
@@ -125,14 +125,14 @@ base::Status TurnScheduler::visit(const Caller& caller, const VisitRequest& requ
   return {};
 }
 
-void TurnScheduler::leave(const Caller& caller, Now now) {
+void TurnScheduler::leave(const Participant& caller, Now now) {
   const Queue::Person* const person = queue_.find(caller.id);
   if (person == nullptr || person->session != caller.session) return;
   queue_.leave(caller.id);
   advance(now);
 }
 
-View TurnScheduler::view_of(const Caller& caller, Now now) const {
+View TurnScheduler::view_of(const Participant& caller, Now now) const {
   const Record::Entries own = record_.contributions_of(caller.id);
   View view{.entries = {own.begin(), own.end()},
             .announcement = record_.announcement(),
@@ -162,7 +162,7 @@ View TurnScheduler::view_of(const Caller& caller, Now now) const {
   return view;
 }
 
-base::Result<std::size_t> TurnScheduler::find_turn(const Caller& caller, const TurnName& name,
+base::Result<std::size_t> TurnScheduler::find_turn(const Participant& caller, const TurnName& name,
                                                    Now now) {
   const Queue::Person* const person = queue_.find(caller.id);
   if (person == nullptr || person->session != caller.session || !person->turn ||
@@ -178,7 +178,7 @@ base::Result<std::size_t> TurnScheduler::find_turn(const Caller& caller, const T
   return circuit;
 }
 
-base::Status TurnScheduler::check_upload(const Caller& caller, UploadId upload, Now now) {
+base::Status TurnScheduler::check_upload(const Participant& caller, UploadId upload, Now now) {
   ZKP_TRY(const std::size_t circuit, find_turn(caller, {}, now));
   const std::optional<Arrival>& current = lanes_[circuit].upload;
   return current && current->number == upload.number ? base::Status() : not_your_turn();
@@ -205,7 +205,7 @@ base::Error TurnScheduler::end_with(const std::string& contributor, const base::
   return answer;
 }
 
-base::Result<TurnScheduler::UploadId> TurnScheduler::begin_part(const Caller& caller,
+base::Result<TurnScheduler::UploadId> TurnScheduler::begin_part(const Participant& caller,
                                                                 const TurnName& name,
                                                                 turns::ByteRange whole, Now now) {
   ZKP_TRY(const std::size_t circuit, find_turn(caller, name, now));
@@ -235,7 +235,7 @@ base::Result<TurnScheduler::UploadId> TurnScheduler::begin_part(const Caller& ca
   return UploadId{circuit, lane.upload->number};
 }
 
-base::Status TurnScheduler::note_progress(const Caller& caller, UploadId upload,
+base::Status TurnScheduler::note_progress(const Participant& caller, UploadId upload,
                                           std::uint64_t received_bytes, const base::Status& stored,
                                           Now now) {
   // The bytes count even if the caller may not go on, because another request can continue them.
@@ -246,8 +246,8 @@ base::Status TurnScheduler::note_progress(const Caller& caller, UploadId upload,
   return end_with(caller.id, stored.error(), now);
 }
 
-base::Result<TurnScheduler::Check> TurnScheduler::begin_check(const Caller& caller, UploadId upload,
-                                                              Now now) {
+base::Result<TurnScheduler::Check> TurnScheduler::begin_check(const Participant& caller,
+                                                              UploadId upload, Now now) {
   ZKP_CHECK(check_upload(caller, upload, now));
   queue_.begin_check(caller.id);
   effects_.emplace_back(Wake{caller.id});

@@ -72,15 +72,15 @@ class TurnScheduler {
   void restore(const SavedQueue& queue, Now now);
 
   // Joins the queue or stays in it, unless nothing is left to do. Fails like Queue::visit().
-  base::Status visit(const Caller& caller, const VisitRequest& request, Now now);
-  void leave(const Caller& caller, Now now);
+  base::Status visit(const Participant& caller, const VisitRequest& request, Now now);
+  void leave(const Participant& caller, Now now);
   [[nodiscard]] bool knows(const std::string& contributor) const {
     return queue_.find(contributor) != nullptr;
   }
-  [[nodiscard]] View view_of(const Caller& caller, Now now) const;
+  [[nodiscard]] View view_of(const Participant& caller, Now now) const;
 
   // Returns the circuit of the caller's turn.
-  base::Result<std::size_t> find_turn(const Caller& caller, const TurnName& name, Now now);
+  base::Result<std::size_t> find_turn(const Participant& caller, const TurnName& name, Now now);
 
   struct UploadId {
     std::size_t circuit = 0;
@@ -88,11 +88,11 @@ class TurnScheduler {
   };
   // Returns the upload that a part belongs to. `whole` has the offset of the part, and the size of
   // all parts together. The offset 0 begins a new upload.
-  base::Result<UploadId> begin_part(const Caller& caller, const TurnName& name,
+  base::Result<UploadId> begin_part(const Participant& caller, const TurnName& name,
                                     turns::ByteRange whole, Now now);
   // Notes how many bytes the upload has. `stored` says whether it could take the last ones.
-  base::Status note_progress(const Caller& caller, UploadId upload, std::uint64_t received_bytes,
-                             const base::Status& stored, Now now);
+  base::Status note_progress(const Participant& caller, UploadId upload,
+                             std::uint64_t received_bytes, const base::Status& stored, Now now);
 
   // While an upload is checked, its turn cannot end.
   struct Check {
@@ -101,7 +101,7 @@ class TurnScheduler {
     std::uint64_t turn;
   };
   // REQUIRES: the upload is complete.
-  base::Result<Check> begin_check(const Caller& caller, UploadId upload, Now now);
+  base::Result<Check> begin_check(const Participant& caller, UploadId upload, Now now);
   // Returns the answer for the contributor. REQUIRES: after a success, use_file() has been called.
   base::Status end_check(const Check& check, const base::Status& outcome, Now now);
 
@@ -115,7 +115,7 @@ class TurnScheduler {
   };
 
   [[nodiscard]] std::vector<bool> needs_of(const std::string& contributor) const;
-  base::Status check_upload(const Caller& caller, UploadId upload, Now now);
+  base::Status check_upload(const Participant& caller, UploadId upload, Now now);
   void discard_upload(std::size_t circuit);
   base::Error end_with(const std::string& contributor, const base::Error& error, Now now);
 

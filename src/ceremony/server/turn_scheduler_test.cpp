@@ -31,7 +31,7 @@ class CeremonyTurns : public testing::Test {
     append(Announcement{"block 9", at(kLastSecond).wall});
     scheduler_.emplace(record_, TurnScheduler::Options{});
     use_latest_file();
-    for (const Caller& caller : {alice_, bob_})
+    for (const Participant& caller : {alice_, bob_})
       ZKP_ASSERT(scheduler_->visit(caller, {}, at(0)).ok());
     (void)scheduler_->take_effects();
   }
@@ -62,7 +62,7 @@ class CeremonyTurns : public testing::Test {
         [](const TurnScheduler::Effect& effect) { return std::holds_alternative<Effect>(effect); });
   }
 
-  const Caller alice_{digits_of(1, 32), "", "a"}, bob_{digits_of(2, 32), "", "b"};
+  const Participant alice_{digits_of(1, 32), "", "a"}, bob_{digits_of(2, 32), "", "b"};
   Signer signer_;
   Record record_;
   std::optional<TurnScheduler> scheduler_;

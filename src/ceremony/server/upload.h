@@ -11,9 +11,9 @@ namespace zkp::ceremony::server {
 
 // Collects what a contributor sends in one turn, in a file without a name. Several requests can
 // bring the parts. It is thread-safe.
-class Upload {
+class TurnUpload {
  public:
-  Upload(base::NewFile file, TurnScheduler::UploadId id, std::uint64_t size_bytes)
+  TurnUpload(base::NewFile file, TurnScheduler::UploadId id, std::uint64_t size_bytes)
       : file_(std::move(file)), id_(id), size_bytes_(size_bytes) {}
 
   [[nodiscard]] TurnScheduler::UploadId id() const { return id_; }

@@ -37,8 +37,8 @@ base::Result<KeyChange> read_response(base::ByteView response, const KeyPoints& 
   return KeyChange{contribution, {contribution.delta_after, delta}, {response, own}, true};
 }
 
-base::Status check_same_circuit(const Upload& upload, const ZkeyLayout& own, const ZkeyLayout& next,
-                                const Job& job, const Pieces& pieces) {
+base::Status check_same_circuit(const UploadedFile& upload, const ZkeyLayout& own,
+                                const ZkeyLayout& next, const Job& job, const Pieces& pieces) {
   const base::Error other = refusal("the file is a key of another circuit, or was changed");
   if (header_with(own, {}) != header_with(next, {})) return other;
   const PieceReader own_reader(upload.file, pieces, job), next_reader(upload.bytes, pieces, job);
@@ -55,8 +55,8 @@ base::Status check_same_circuit(const Upload& upload, const ZkeyLayout& own, con
   return {};
 }
 
-base::Result<KeyChange> read_whole_key(const Upload& upload, const ZkeyLayout& own, const Job& job,
-                                       const Pieces& pieces) {
+base::Result<KeyChange> read_whole_key(const UploadedFile& upload, const ZkeyLayout& own,
+                                       const Job& job, const Pieces& pieces) {
   constexpr std::size_t kListStart = sizeof(TranscriptHash) + 4;
   ZKP_TRY(const ZkeyLayout next, ZkeyLayout::parse(upload.bytes));
   ZKP_CHECK(check_same_circuit(upload, own, next, job, pieces));
@@ -138,7 +138,7 @@ class KeyTurns final : public Turns {
     return begin_key_contribution(options);
   }
 
-  base::Result<Accepted> accept(const Upload& upload, base::NewFile& out, const Job& job,
+  base::Result<Accepted> accept(const UploadedFile& upload, base::NewFile& out, const Job& job,
                                 const Pieces& pieces) const override {
     ZKP_TRY(const ZkeyLayout own, ZkeyLayout::parse(upload.file));
     const KeyPoints points(upload.file, own);
@@ -173,10 +173,10 @@ class KeyTurns final : public Turns {
     return hashes.contribution_hash;
   }
 
-  base::Result<std::vector<Listed>> list(base::ByteView zkey) const override {
+  base::Result<std::vector<ListedContribution>> list(base::ByteView zkey) const override {
     ZKP_TRY(const ZkeyLayout key, ZkeyLayout::parse(zkey));
     ZKP_TRY(const KeyContributions all, read_key_contributions(key));
-    std::vector<Listed> listed;
+    std::vector<ListedContribution> listed;
     for (const KeyContribution& one : all.list) listed.push_back({hash_of(one), one.parameters});
     return listed;
   }

@@ -48,7 +48,8 @@ base::Result<PowersChange> read_whole_ptau(base::ByteView ptau, const PtauLayout
 }
 
 // Writes the next file. Of the points, it checks only that their coordinates are reduced.
-base::Result<PowersContribution> write_next_ptau(const Upload& upload, powers::History history,
+base::Result<PowersContribution> write_next_ptau(const UploadedFile& upload,
+                                                 powers::PowersHistory history,
                                                  const PowersChange& change, base::NewFile& out,
                                                  const Job& job, const Pieces& pieces) {
   const std::uint32_t power = history.power;
@@ -81,7 +82,8 @@ class PowersTurns final : public Turns {
 
   base::Result<TurnLayout> layout_of(base::ByteView ptau) const override {
     ZKP_TRY(const PtauLayout own, PtauLayout::parse_powers(ptau));
-    ZKP_TRY(const powers::History history, powers::History::read(own, /*is_trusted=*/true));
+    ZKP_TRY(const powers::PowersHistory history,
+            powers::PowersHistory::read(own, /*is_trusted=*/true));
     const TranscriptHash challenge = history.last().next_challenge;
     TurnLayout layout{
         .contribution_count = history.contributions.size(),
@@ -103,10 +105,10 @@ class PowersTurns final : public Turns {
     return begin_powers_contribution(options);
   }
 
-  base::Result<Accepted> accept(const Upload& upload, base::NewFile& out, const Job& job,
+  base::Result<Accepted> accept(const UploadedFile& upload, base::NewFile& out, const Job& job,
                                 const Pieces& pieces) const override {
     ZKP_TRY(const PtauLayout own, PtauLayout::parse_powers(upload.file));
-    ZKP_TRY(powers::History history, powers::History::read(own, /*is_trusted=*/true));
+    ZKP_TRY(powers::PowersHistory history, powers::PowersHistory::read(own, /*is_trusted=*/true));
     const PowersContribution before = history.last();
     const std::size_t own_count = history.contributions.size();
     ZKP_TRY(const PowersChange change, upload.bytes.size() == powers_bytes(own.power) + kProofsBytes
@@ -134,10 +136,10 @@ class PowersTurns final : public Turns {
     return added.response;
   }
 
-  base::Result<std::vector<Listed>> list(base::ByteView ptau) const override {
+  base::Result<std::vector<ListedContribution>> list(base::ByteView ptau) const override {
     ZKP_TRY(const PtauLayout layout, PtauLayout::parse_history(ptau));
     ZKP_TRY(const auto all, read_powers_contributions(layout));
-    std::vector<Listed> listed;
+    std::vector<ListedContribution> listed;
     for (const PowersContribution& one : all) listed.push_back({one.response, one.parameters});
     return listed;
   }

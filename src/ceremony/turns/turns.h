@@ -79,14 +79,14 @@ struct ContributorOptions {
 };
 
 // What a coordinator has received: a response, or a whole file that another program has written.
-struct Upload {
+struct UploadedFile {
   base::ByteView file;  // The coordinator's own file, which is trusted.
   base::ByteView bytes;
   std::string name;  // REQUIRES: check_parameters() accepts the name.
 };
 
 // A contribution as a file lists it.
-struct Listed {
+struct ListedContribution {
   TranscriptHash hash{};
   ContributionInfo parameters = {};
 };
@@ -109,8 +109,8 @@ class Turns {
       const ContributorOptions& options) const = 0;
   // Checks the new contribution and all its points, but none of the earlier contributions. Writes
   // the next file, which must be discarded after an error.
-  virtual base::Result<Accepted> accept(const Upload& upload, base::NewFile& out, const Job& job,
-                                        const Pieces& pieces) const = 0;
+  virtual base::Result<Accepted> accept(const UploadedFile& upload, base::NewFile& out,
+                                        const Job& job, const Pieces& pieces) const = 0;
   // Writes the file with the contribution of a beacon, and returns the hash of that.
   // REQUIRES: `parameters` has a beacon.
   virtual base::Result<TranscriptHash> add_beacon(base::ByteView file,
@@ -118,7 +118,7 @@ class Turns {
                                                   base::NewFile& out, const Job& job,
                                                   const Pieces& pieces) const = 0;
   // Reads the list of contributions, and verifies nothing.
-  virtual base::Result<std::vector<Listed>> list(base::ByteView file) const = 0;
+  virtual base::Result<std::vector<ListedContribution>> list(base::ByteView file) const = 0;
 };
 
 // A claim that a contribution to a key has an input proof.

@@ -63,7 +63,7 @@ INSTANTIATE_TEST_SUITE_P(Turns, EachPhase, ::testing::Values(Phase::powers, Phas
 TEST_P(EachPhase, AResponseGivesAValidFileThatListsItsHash) {
   EXPECT_EQ(response_.bytes.size(), turns_.layout_of(file_)->response_bytes);
   const Next next = accept(turns_, file_, response_.bytes).value();
-  const Listed listed = turns_.list(next.file)->back();
+  const ListedContribution listed = turns_.list(next.file)->back();
   EXPECT_EQ(next.accepted.hash, response_.hash);
   EXPECT_EQ(listed.hash, response_.hash);
   EXPECT_EQ(listed.parameters.name, "Alice");

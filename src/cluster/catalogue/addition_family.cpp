@@ -13,8 +13,8 @@ constexpr std::array kFields = {
     InputField{"b", true, false, false, "field element"},
 };
 
-Request read(InputReader& reader) {
-  Request request;
+ShapedInputs read(InputReader& reader) {
+  ShapedInputs request;
   request.output = reader.optional_element("sum");
   const math::Fr a = reader.element("a");
   const math::Fr b = reader.element("b");

@@ -24,10 +24,10 @@ base::Result<const Family*> find_family(std::string_view name) {
   return Error{ErrorCode::not_found, "this is no built-in circuit"};
 }
 
-base::Result<Request> read(const Family& family, const Inputs& inputs,
-                           InputReader::Purpose purpose) {
+base::Result<ShapedInputs> read(const Family& family, const Inputs& inputs,
+                                InputReader::Purpose purpose) {
   InputReader reader(family.entry, inputs, purpose);
-  Request request = family.read(reader);
+  ShapedInputs request = family.read(reader);
   ZKP_CHECK(reader.status());
   ZKP_ASSERT(family.has_shape(request.sizes));
   return request;
@@ -36,7 +36,7 @@ base::Result<Request> read(const Family& family, const Inputs& inputs,
 // Calculates the values of all wires. Fails like solve().
 base::Result<Builder> run_circuit(const Shape& shape, const Inputs& inputs) {
   ZKP_TRY(const Family* family, find_family(shape.circuit_type));
-  ZKP_TRY(const Request request, read(*family, inputs, InputReader::Purpose::values));
+  ZKP_TRY(const ShapedInputs request, read(*family, inputs, InputReader::Purpose::values));
   if (request.sizes != shape.sizes) {
     return Error{ErrorCode::invalid_argument,
                  fmt::format("the inputs are for {}, want {}",
@@ -77,7 +77,7 @@ const CatalogueEntry* find_entry(std::string_view name) {
 
 base::Result<Shape> shape_of(std::string_view circuit_type, const Inputs& inputs) {
   ZKP_TRY(const Family* family, find_family(circuit_type));
-  ZKP_TRY(Request request, read(*family, inputs, InputReader::Purpose::shape));
+  ZKP_TRY(ShapedInputs request, read(*family, inputs, InputReader::Purpose::shape));
   return Shape{std::string(circuit_type), std::move(request.sizes)};
 }
 

@@ -16,7 +16,7 @@ namespace zkp::cluster::catalogue::inline ZKP_CURVE {
 using Sizes = std::span<const std::uint32_t>;  // A shape's numbers: {3, 2} for merkle_tree/3,2.
 
 // A parsed request: the shape that it needs, and the values of the circuit's inputs.
-struct Request {
+struct ShapedInputs {
   std::vector<std::uint32_t> sizes;
   // The values, in the order in which the circuit creates input wires.
   base::SecretVector<math::Fr> values;
@@ -46,7 +46,7 @@ struct Family {
   std::string_view shapes;  // A description of the valid sizes, for error messages.
   bool (*has_shape)(Sizes sizes);
   // Parses a request. The result satisfies has_shape(), or the reader has an error.
-  Request (*read)(InputReader& reader);
+  ShapedInputs (*read)(InputReader& reader);
   // Runs the circuit's code on the builder. REQUIRES: has_shape(sizes) is true.
   void (*circuit)(Builder& builder, Sizes sizes, CircuitInputs& inputs);
 };

@@ -13,7 +13,7 @@ constexpr const char* kPublic = "public_inputs";
 constexpr const char* kPrivate = "private_inputs";
 constexpr const char* kNamed = "inputs";
 
-class Reader {
+class ElementReader {
  public:
   std::string element(const json& value, const std::string& place) {
     if (value.is_string()) return value.get<std::string>();
@@ -83,7 +83,7 @@ json as_json(const NamedInput& input) {
 }  // namespace
 
 base::Result<Inputs> read_inputs(const json& body) {
-  Reader reader;
+  ElementReader reader;
   Inputs inputs;
   inputs.named = body.contains(kNamed);
   const bool positional = body.contains(kPublic) || body.contains(kPrivate);

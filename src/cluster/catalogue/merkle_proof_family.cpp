@@ -37,7 +37,7 @@ base::SecretVector<math::Fr> values_of(const math::Fr& leaf, std::uint64_t index
   return concatenate({std::span(&leaf, 1), bits.reveal(), siblings});
 }
 
-void read_path(InputReader& reader, Request& request) {
+void read_path(InputReader& reader, ShapedInputs& request) {
   const math::Fr leaf = reader.element("leaf");
   const std::uint64_t index = reader.integer("leaf_index");
   const base::SecretVector<math::Fr> siblings = reader.elements("siblings", kMaxDepth);
@@ -54,7 +54,7 @@ void read_path(InputReader& reader, Request& request) {
   request.sizes = {static_cast<std::uint32_t>(depth)};
 }
 
-void read_leaves(InputReader& reader, Request& request) {
+void read_leaves(InputReader& reader, ShapedInputs& request) {
   const std::uint64_t index = reader.integer("leaf_index");
   const base::SecretVector<math::Fr> leaves = reader.elements("leaves", kMaxLeaves);
   if (reader.has("leaf") || reader.has("siblings")) {
@@ -74,8 +74,8 @@ void read_leaves(InputReader& reader, Request& request) {
   }
 }
 
-Request read(InputReader& reader) {
-  Request request;
+ShapedInputs read(InputReader& reader) {
+  ShapedInputs request;
   request.output = reader.optional_element("root");
   if (reader.has("leaves")) {
     read_leaves(reader, request);

@@ -20,13 +20,13 @@ bool has_shape(Sizes sizes) {
   return leaves >= 1 && leaves <= kMaxLeaves;
 }
 
-Request read(InputReader& reader) {
+ShapedInputs read(InputReader& reader) {
   const base::SecretVector<math::Fr> shown = reader.elements("public_leaves", kMaxLeaves);
   const base::SecretVector<math::Fr> hidden = reader.elements("hidden_leaves", kMaxLeaves);
-  Request request{.sizes = {static_cast<std::uint32_t>(shown.size()),
-                            static_cast<std::uint32_t>(hidden.size())},
-                  .values = concatenate({shown.reveal(), hidden.reveal()}),
-                  .output = {}};
+  ShapedInputs request{.sizes = {static_cast<std::uint32_t>(shown.size()),
+                                 static_cast<std::uint32_t>(hidden.size())},
+                       .values = concatenate({shown.reveal(), hidden.reveal()}),
+                       .output = {}};
   if (!has_shape(request.sizes)) {
     reader.add_error(hidden.empty() ? "public_leaves" : "hidden_leaves",
                      "want 1 to 1024 leaves in total");

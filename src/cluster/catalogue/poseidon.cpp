@@ -11,7 +11,7 @@ namespace {
 
 using State = std::array<math::Fr, kMaxPoseidonInputs + 1>;
 
-struct Powers {
+struct SboxPowers {
   math::Fr x, x2, x4, x5;
 };
 
@@ -28,7 +28,7 @@ math::Fr permute(std::span<const math::Fr> inputs, Trace&& trace) {
     for (std::size_t i = 0; i < p.width; ++i) state[i] += p.constants[round][i];
     const bool full = round < kHalf || round >= kHalf + p.partial_rounds;
     for (math::Fr& element : state.first(full ? p.width : 1)) {
-      Powers powers{.x = element, .x2 = element.squared(), .x4 = {}, .x5 = {}};
+      SboxPowers powers{.x = element, .x2 = element.squared(), .x4 = {}, .x5 = {}};
       powers.x4 = powers.x2.squared();
       powers.x5 = powers.x4 * element;
       trace(powers);
@@ -43,7 +43,7 @@ math::Fr permute(std::span<const math::Fr> inputs, Trace&& trace) {
 }  // namespace
 
 math::Fr poseidon_hash(std::span<const math::Fr> inputs) {
-  return permute(inputs, [](const Powers&) {});
+  return permute(inputs, [](const SboxPowers&) {});
 }
 
 Linear poseidon(Builder& builder, std::span<const Linear> inputs, WireKind kind) {
@@ -61,7 +61,7 @@ Linear poseidon(Builder& builder, std::span<const Linear> inputs, WireKind kind)
   const PoseidonRows& rows = poseidon_rows(inputs.size());
   std::vector<SboxWires> wires;
   wires.reserve(rows.sbox_count());
-  const math::Fr value = permute(values.reveal(), [&](const Powers& powers) {
+  const math::Fr value = permute(values.reveal(), [&](const SboxPowers& powers) {
     const std::size_t i = wires.size();
     SboxWires& sbox = wires.emplace_back();
     if (i == 0) return;  // The input of S-box 0 is a constant.

@@ -17,8 +17,8 @@ bool has_shape(Sizes sizes) {
   return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMaxPoseidonInputs;
 }
 
-Request read(InputReader& reader) {
-  Request request;
+ShapedInputs read(InputReader& reader) {
+  ShapedInputs request;
   request.output = reader.optional_element("digest");
   request.values = reader.elements("preimage", kMaxPoseidonInputs);
   request.sizes = {static_cast<std::uint32_t>(request.values.size())};

@@ -21,8 +21,8 @@ constexpr std::array kFields = {
                "random field element; without it, the value could be guessed from the commitment"},
 };
 
-Request read(InputReader& reader) {
-  Request request;
+ShapedInputs read(InputReader& reader) {
+  ShapedInputs request;
   request.output = reader.optional_element("commitment");
   const math::Fr min = math::Fr::from_u64(reader.integer("min"));
   const math::Fr max = math::Fr::from_u64(reader.integer("max"));

@@ -13,8 +13,8 @@ constexpr std::array kFields = {
 
 bool has_shape(Sizes sizes) { return sizes.size() == 1 && sizes[0] >= 1 && sizes[0] <= kMaxLeaves; }
 
-Request read(InputReader& reader) {
-  Request request;
+ShapedInputs read(InputReader& reader) {
+  ShapedInputs request;
   request.values = reader.elements("x", kMaxLeaves);
   request.sizes = {static_cast<std::uint32_t>(request.values.size())};
   if (request.values.empty()) reader.add_error("x", "want at least one value");

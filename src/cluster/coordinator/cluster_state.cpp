@@ -7,7 +7,7 @@ namespace {
 
 using scheduler::Health;
 
-std::size_t& count_of(ClusterState::Workers& counts, Health health) {
+std::size_t& count_of(KnownCluster::Workers& counts, Health health) {
   switch (health) {
     case Health::active:
       return counts.active;
@@ -39,9 +39,9 @@ v1::WorkerVitals write_vitals(const scheduler::WorkerView& view) {
 
 }  // namespace
 
-ClusterState describe_cluster(const consensus::Consensus& consensus, std::string problem,
+KnownCluster describe_cluster(const consensus::Consensus& consensus, std::string problem,
                               const scheduler::Scheduler* scheduler) {
-  ClusterState state{
+  KnownCluster state{
       .raft = consensus.state(), .problem = std::move(problem), .agreement = consensus.agreement()};
   const bool leads = state.raft.role == consensus::Role::leader;
   if (leads && scheduler == nullptr && state.problem.empty()) {
@@ -73,7 +73,7 @@ ClusterState describe_cluster(const consensus::Consensus& consensus, std::string
   return state;
 }
 
-v1::ClusterDescription write_description(const ClusterState& state) {
+v1::ClusterDescription write_description(const KnownCluster& state) {
   v1::ClusterDescription description;
   description.set_coordinator_id(state.raft.node_id);
   description.set_role(name_of(state.raft.role));

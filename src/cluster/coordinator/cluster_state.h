@@ -9,10 +9,10 @@ namespace zkp::cluster::coordinator {
 // Returns the state of the cluster as this coordinator sees it. `problem` says why this coordinator
 // cannot act as the leader, and is empty if it can. `scheduler` is null unless this coordinator has
 // taken over as the leader.
-ClusterState describe_cluster(const consensus::Consensus& consensus, std::string problem,
+KnownCluster describe_cluster(const consensus::Consensus& consensus, std::string problem,
                               const scheduler::Scheduler* scheduler);
 
-v1::ClusterDescription write_description(const ClusterState& state);
+v1::ClusterDescription write_description(const KnownCluster& state);
 
 // These convert between the scheduler's records of workers and those that Raft replicates.
 consensus::WorkerRecord write_record(const scheduler::WorkerRecord& record);

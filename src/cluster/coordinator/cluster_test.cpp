@@ -44,7 +44,7 @@ const TestKey& TestKey::get() {
   return made;
 }
 
-task::Proof prove(const catalogue::Inputs& inputs) {
+task::JsonProof prove(const catalogue::Inputs& inputs) {
   base::SystemRandom random;
   const auto key = ok(groth16::read_zkey(TestKey::get().zkey, circom::PointChecks::none));
   const auto witness = ok(catalogue::solve(ok(statement::Shape::parse(kCircuit)), inputs));
@@ -201,7 +201,7 @@ void CoordinatorTest::start(Coordinator& coordinator, const WorkerPtr& worker,
 }
 
 void CoordinatorTest::succeed(Coordinator& coordinator, const WorkerPtr& worker,
-                              const v1::AttemptRef& ref, const task::Proof& proof) {
+                              const v1::AttemptRef& ref, const task::JsonProof& proof) {
   v1::WorkerEvent event;
   v1::Succeeded& succeeded = *event.mutable_succeeded();
   *succeeded.mutable_ref() = ref;

@@ -40,9 +40,12 @@ store::NetworkClock::Machine clocks_of(const EventLoop& loop, const base::Clock*
 }
 
 // The event loop owns all state. Only cluster() reads it from other threads, under mutex_.
-class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationHandler {
+class RunningCoordinator final : public Coordinator,
+                                 rpc::SessionHandler,
+                                 rpc::AdministrationHandler {
  public:
-  Node(const CoordinatorOptions& options, CoordinatorPorts deps, std::unique_ptr<EventLoop> loop)
+  RunningCoordinator(const CoordinatorOptions& options, CoordinatorPorts deps,
+                     std::unique_ptr<EventLoop> loop)
       : options_(options),
         deps_(deps),
         loop_(std::move(loop)),
@@ -50,9 +53,9 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
         work_(deps.store, deps.artifacts, deps.checker, clock_),
         watch_(options.watch, clock_, deps.consensus, *loop_),
         membership_(options.watch, deps.consensus, *loop_) {}
-  Node(const Node&) = delete;
-  Node& operator=(const Node&) = delete;
-  ~Node() override { stop(); }
+  RunningCoordinator(const RunningCoordinator&) = delete;
+  RunningCoordinator& operator=(const RunningCoordinator&) = delete;
+  ~RunningCoordinator() override { stop(); }
 
   base::Status open() {
     return deps_.consensus.start([this](const consensus::State& state) {
@@ -79,9 +82,9 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
   rpc::SessionHandler& sessions() override { return *this; }
   rpc::AdministrationHandler& administration() override { return *this; }
 
-  ClusterState cluster() const override {
+  KnownCluster cluster() const override {
     const std::lock_guard lock(mutex_);
-    ClusterState state = describe_cluster(deps_.consensus, watch_.problem(), scheduler_.get());
+    KnownCluster state = describe_cluster(deps_.consensus, watch_.problem(), scheduler_.get());
     if (state.problem.empty()) {
       state.problem = membership_.problem();
       state.problem_is_of_raft = !state.problem.empty();
@@ -188,22 +191,22 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
       if (!concerns_leader(notification)) return;
       loop_->post([this, notification] { on_notification(notification); });
     });
-    term_work_ =
-        TermWork::start(term, {.work = work_,
-                               .loop = *loop_,
-                               .retries = retries_,
-                               .mark_time = [this, term] { return clock_.mark(term); },
-                               .take_over = [this, term] { return take_over_in_store(term); },
-                               .on_taken_over = std::bind_front(&Node::on_taken_over, this),
-                               .on_answer = std::bind_front(&Node::feed, this),
-                               .on_fenced = [this] { on_fenced(); }});
+    term_work_ = TermWork::start(
+        term, {.work = work_,
+               .loop = *loop_,
+               .retries = retries_,
+               .mark_time = [this, term] { return clock_.mark(term); },
+               .take_over = [this, term] { return take_over_in_store(term); },
+               .on_taken_over = std::bind_front(&RunningCoordinator::on_taken_over, this),
+               .on_answer = std::bind_front(&RunningCoordinator::feed, this),
+               .on_fenced = [this] { on_fenced(); }});
   }
 
   void on_taken_over(scheduler::TookOver event) {
     base::log_info("This coordinator leads, with {} attempts in flight", event.in_flight.size());
     {
       const std::lock_guard lock(mutex_);
-      scheduler::Options options = options_.scheduler;
+      scheduler::Policy options = options_.scheduler;
       options.seed = deps_.random.next_u64();
       scheduler_ = std::make_unique<scheduler::Scheduler>(options);
     }
@@ -539,7 +542,7 @@ class Node final : public Coordinator, rpc::SessionHandler, rpc::AdministrationH
 base::Result<std::unique_ptr<Coordinator>> Coordinator::start(const CoordinatorOptions& options,
                                                               CoordinatorPorts deps,
                                                               std::unique_ptr<EventLoop> loop) {
-  auto node = std::make_unique<Node>(options, deps, std::move(loop));
+  auto node = std::make_unique<RunningCoordinator>(options, deps, std::move(loop));
   ZKP_CHECK(node->open());
   return std::unique_ptr<Coordinator>(std::move(node));
 }

@@ -24,7 +24,7 @@
 namespace zkp::cluster::coordinator {
 
 struct CoordinatorOptions {
-  scheduler::Options scheduler;  // Its seed is ignored: each term draws a new one.
+  scheduler::Policy scheduler;  // Its seed is ignored: each term draws a new one.
   // If no leader is known, a worker that connects waits this long for an election.
   base::Duration wait_for_leader = std::chrono::seconds(2);
   LeadershipWatch::Options watch = {};
@@ -47,7 +47,7 @@ struct CoordinatorPorts {
 
 // What this coordinator knows about the cluster. Only the leader knows the capacity, the counters
 // and the health of workers. Followers only know the records that Raft replicates (`agreement`).
-struct ClusterState {
+struct KnownCluster {
   consensus::State raft;
   // The reason why this coordinator cannot act as the leader, or an empty string if it can.
   std::string problem;
@@ -80,7 +80,7 @@ class Coordinator {
   virtual rpc::SessionHandler& sessions() = 0;
   virtual rpc::AdministrationHandler& administration() = 0;
   // Returns the current state without waiting for the store. Thread-safe.
-  [[nodiscard]] virtual ClusterState cluster() const = 0;
+  [[nodiscard]] virtual KnownCluster cluster() const = 0;
   // Stops the event loop. Store calls that are still queued are dropped; the next leader finds
   // their tasks in the store. It is safe to call this twice.
   virtual void stop() = 0;

@@ -30,7 +30,7 @@ TEST_F(CoordinatorTest, CarriesATaskToItsProofWithoutWaitingForAnyTimer) {
   start(*coordinator, worker, assign.ref());
   EXPECT_EQ(wait_for(id, Status::running).worker.value, "worker-1");
 
-  const task::Proof proof = prove(inputs_of("7"));
+  const task::JsonProof proof = prove(inputs_of("7"));
   succeed(*coordinator, worker, assign.ref(), proof);
   EXPECT_EQ(worker->next(v1::Instruction::kAck).ack().ref().task_id(), id.to_string());
   const task::Task task = find(id);
@@ -38,7 +38,7 @@ TEST_F(CoordinatorTest, CarriesATaskToItsProofWithoutWaitingForAnyTimer) {
   EXPECT_EQ(task.proof->proof_json, proof.proof_json);
   EXPECT_EQ(task.key_digest, assign.zkey_digest());
 
-  const ClusterState cluster = coordinator->cluster();
+  const KnownCluster cluster = coordinator->cluster();
   EXPECT_EQ(cluster.raft.term, 2U);
   EXPECT_EQ(cluster.worker_counts.total, 1U);
   EXPECT_EQ(cluster.worker_counts.active, 1U);
@@ -145,11 +145,11 @@ TEST_F(CoordinatorTest, AnAssignmentHasWhatAWorkerNeedsToPrepareTheKey) {
 
 TEST_F(CoordinatorTest, RejectsMalformedProofs) {
   publish_key();
-  task::Proof forged = prove(inputs_of("7"));
+  task::JsonProof forged = prove(inputs_of("7"));
   forged.proof_json.replace(forged.proof_json.find("\"1\""), 3, "\"2\"");
-  for (const task::Proof& proof : {task::Proof{}, task::Proof{"{}", "[]"}, forged,
-                                   task::Proof{prove(inputs_of("7")).proof_json, "[]"},
-                                   task::Proof{std::string(1 << 20, ' '), "[]"}}) {
+  for (const task::JsonProof& proof : {task::JsonProof{}, task::JsonProof{"{}", "[]"}, forged,
+                                       task::JsonProof{prove(inputs_of("7")).proof_json, "[]"},
+                                       task::JsonProof{std::string(1 << 20, ' '), "[]"}}) {
     const auto coordinator = lead(consensus_.size() + 2);
     const WorkerPtr worker = join(*coordinator, hello("worker-1"));
     const auto id = submit("7");
@@ -166,7 +166,7 @@ TEST_F(CoordinatorTest, AnAnswerToAShareCompletesItsTaskIfItHasTheRightForm) {
   const auto coordinator = lead();
   const auto submit_share = [&] { return submit({"test/1", statement::InputKind::share}, "[]"); };
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
-  const task::Proof answer{R"("AAAA")", "[]"};
+  const task::JsonProof answer{R"("AAAA")", "[]"};
   const auto id = submit_share();
   succeed(*coordinator, worker, next_assignment(worker), answer);
   worker->next(v1::Instruction::kAck);
@@ -180,7 +180,7 @@ TEST_F(CoordinatorTest, AnAnswerToAShareCompletesItsTaskIfItHasTheRightForm) {
 
 TEST_F(CoordinatorTest, StoresOnlyWellFormedReceipts) {
   publish_key();
-  task::Proof proof = prove(inputs_of("7"));
+  task::JsonProof proof = prove(inputs_of("7"));
   const std::string large(8192 + 2 * (proof.proof_json.size() + proof.public_signals_json.size()),
                           'A');
   for (const std::string& receipt : {std::string("e30.e30"), std::string("<b>.e30.c2ln"),

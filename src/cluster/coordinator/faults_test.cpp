@@ -44,8 +44,8 @@ class FaultsTest : public CoordinatorTest {
   void complete_tasks(std::size_t count, store::FaultRates rates,
                       const CoordinatorOptions& options);
 
-  CoordinatorOptions quick_;                         // With these options, leases expire soon.
-  const task::Proof proof_ = prove(inputs_of("7"));  // Proving precedes any lease.
+  CoordinatorOptions quick_;                             // With these options, leases expire soon.
+  const task::JsonProof proof_ = prove(inputs_of("7"));  // Proving precedes any lease.
 };
 
 // --- A leader that stops between a worker's Succeeded and its own Ack ---------------------------
@@ -199,7 +199,7 @@ TEST_F(FaultsTest, ATaskWhoseAssignmentWasRecordedWithoutAnAnswerReachesItsWorke
 // A fake worker that answers each assignment at once, always with the same proof.
 class QuickWorker final : public rpc::Session, public std::enable_shared_from_this<QuickWorker> {
  public:
-  QuickWorker(Coordinator& coordinator, task::Proof proof)
+  QuickWorker(Coordinator& coordinator, task::JsonProof proof)
       : coordinator_(coordinator), proof_(std::move(proof)) {}
 
   void send_event(v1::WorkerEvent event) {
@@ -222,7 +222,7 @@ class QuickWorker final : public rpc::Session, public std::enable_shared_from_th
 
  private:
   Coordinator& coordinator_;
-  const task::Proof proof_;
+  const task::JsonProof proof_;
   std::atomic<bool> closed_ = false;
 };
 

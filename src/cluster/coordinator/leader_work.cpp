@@ -237,7 +237,7 @@ struct LeaderWork::EffectVisitor {
     return answer(scheduler::InFlightListed{*std::move(tasks)});
   }
 
-  Result<Answers> operator()(const scheduler::Release& e) const {
+  Result<Answers> operator()(const scheduler::Requeue& e) const {
     ZKP_CHECK(store().tasks().release(term, e.ref.task, e.ref.attempt,
                                       {e.not_before, e.failure, e.memory_floor_bytes, e.is_loss},
                                       now()));

@@ -17,7 +17,7 @@ ProofCheckResult unusable(std::string reason) { return {Verdict::unusable, std::
 // Returns whether the receipt looks like a JSON Web Signature, and is no longer than a certificate,
 // the proof and its public signals need. Only clients check the signature. A worker without a
 // signing key sends an empty receipt.
-bool has_valid_receipt_form(const statement::Proof& proof) {
+bool has_valid_receipt_form(const statement::JsonProof& proof) {
   constexpr std::size_t kMaxOtherBytes = 8 << 10;
   const std::string_view text = proof.receipt;
   return text.empty() ||
@@ -30,7 +30,7 @@ bool has_valid_receipt_form(const statement::Proof& proof) {
 }
 
 // Returns whether the result looks like an answer to a secret share. Only the client can verify it.
-bool is_share_answer(const statement::Proof& proof) {
+bool is_share_answer(const statement::JsonProof& proof) {
   const std::string_view text = proof.proof_json;
   return text.size() > 2 && text.starts_with('"') && text.ends_with('"') &&
          base::from_base64(text.substr(1, text.size() - 2)).ok() &&
@@ -74,7 +74,7 @@ base::Result<std::vector<ProofCheck>> load_checks(const std::vector<scheduler::V
 ProofCheckResult check_proof(const ProofCheck& check) {
   if (!check.requested) return {Verdict::not_needed, "", {}};
   const statement::Statement& requested = check.requested->task.statement;
-  const statement::Proof& proof = check.proof;
+  const statement::JsonProof& proof = check.proof;
   if (requested.inputs == statement::InputKind::share) {
     if (is_share_answer(proof)) return {Verdict::valid, "", proof};
     return rejected("want an encrypted answer");

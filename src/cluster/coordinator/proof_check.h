@@ -22,14 +22,14 @@ struct ProofCheckResult {
     unusable,    // No worker can complete this task. `reason` says why.
   } verdict = Verdict::valid;
   std::string reason;
-  statement::Proof proof;  // If the proof is valid, this is its canonical form.
+  statement::JsonProof proof;  // If the proof is valid, this is its canonical form.
 };
 
 // A worker's proof, and what the store knows about its task.
 struct ProofCheck {
   task::AttemptRef ref;
   task::WorkerId worker;
-  statement::Proof proof;
+  statement::JsonProof proof;
   std::optional<task::Stages> stages = {};
   // The task and its expected signals, or nullopt if the proof is no longer needed.
   std::optional<store::TaskStore::Unfinished> requested;

@@ -14,7 +14,7 @@ namespace zkp::cluster::coordinator::proof_systems_test {
 namespace {
 
 using nlohmann::json;
-using task::Proof;
+using task::JsonProof;
 using task::Status;
 using task::TaskId;
 using Verdict = scheduler::ProofVerified::Verdict;
@@ -59,7 +59,7 @@ class ProofSystemTest : public CoordinatorTest, public testing::WithParamInterfa
         .now = clock_.now()};
     return store_->tasks().submit(submission, 10)->task.id;
   }
-  Proof prove_product() {
+  JsonProof prove_product() {
     const auto key = prover::engine::load_key(base::as_bytes(zkey_)).value();
     const auto witness = prover::circom::read_wtns(base::as_bytes(test_file("product.wtns")));
     return prover::engine::prove(*key, witness.value(),
@@ -89,7 +89,7 @@ TEST_P(ProofSystemTest, OnlyAWorkerThatAnnouncesItAndHasTheMemoryGetsTheTask) {
   EXPECT_EQ(find(id).attempt.value, 0U);
 
   const WorkerPtr worker = join(*coordinator, large);
-  const Proof proof = prove_product();
+  const JsonProof proof = prove_product();
   succeed(*coordinator, worker, next_assignment(worker), proof);
   EXPECT_EQ(wait_for(id, Status::completed).proof, proof);
 }
@@ -101,13 +101,13 @@ TEST_P(ProofSystemTest, TheLeaderRejectsAProofWithAnyElementOrSignalChanged) {
   LeaderWork work(*store_, *artifacts_, checker_, clock_);
   ASSERT_TRUE(work.take_over(kTerm).ok());
   ASSERT_TRUE(work.claim(kTerm, {{ref, {"worker"}, task.project, task.statement, {}}}).ok());
-  const auto verdict_on = [&](const Proof& proof) {
+  const auto verdict_on = [&](const JsonProof& proof) {
     const auto checks = work.begin_checks({{{"worker"}, ref, proof}});
     const auto answers = work.store_verdicts(kTerm, {work.check(checks->at(0))});
     return std::get<scheduler::ProofVerified>(answers->at(0)).verdict;
   };
 
-  const Proof right = prove_product();
+  const JsonProof right = prove_product();
   const json proof = json::parse(right.proof_json);
   const auto elements = elements_of(proof, json::json_pointer());
   ASSERT_EQ(elements.size(), GetParam().element_count);

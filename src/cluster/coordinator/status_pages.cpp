@@ -11,7 +11,7 @@ using nlohmann::ordered_json;
 
 base::Result<std::string> ready_json(const Coordinator& coordinator, store::Store& store) {
   ZKP_CHECK(store.check());
-  const ClusterState state = coordinator.cluster();
+  const KnownCluster state = coordinator.cluster();
   const std::string& leader = state.raft.leader_id;
   if (state.raft.is_caught_up_voter()) {
     return ordered_json{{"status", "ready"}, {"leader_id", leader}}.dump();
@@ -22,7 +22,7 @@ base::Result<std::string> ready_json(const Coordinator& coordinator, store::Stor
 }
 
 // Each live worker has one series, so that an alert can name it.
-void add_conditions(const ClusterState& state, status::Metrics& metrics) {
+void add_conditions(const KnownCluster& state, status::Metrics& metrics) {
   metrics.add("zkp_worker_condition",
               "1 for each live worker's condition: healthy, slow, declining or stalled",
               status::Metrics::Type::Gauge);
@@ -34,7 +34,7 @@ void add_conditions(const ClusterState& state, status::Metrics& metrics) {
 
 }  // namespace
 
-std::string health_json(const ClusterState& state, const std::string& version) {
+std::string health_json(const KnownCluster& state, const std::string& version) {
   const auto& workers = state.worker_counts;
   return ordered_json{{"status", "healthy"},
                       {"coordinator_id", state.raft.node_id},
@@ -69,7 +69,7 @@ std::string health_json(const ClusterState& state, const std::string& version) {
       .dump();
 }
 
-status::Metrics metrics_of(const ClusterState& state) {
+status::Metrics metrics_of(const KnownCluster& state) {
   const auto& workers = state.worker_counts;
   using Type = status::Metrics::Type;
   status::Metrics metrics;
@@ -126,8 +126,8 @@ status::Metrics metrics_of(const ClusterState& state) {
   return metrics;
 }
 
-status::Pages status_pages(const Coordinator& coordinator, store::Store& store,
-                           const status::Process& process) {
+status::StatusPages status_pages(const Coordinator& coordinator, store::Store& store,
+                                 const status::Process& process) {
   return {
       .health = [&coordinator,
                  version = process.version] { return health_json(coordinator.cluster(), version); },

@@ -12,10 +12,10 @@ namespace zkp::cluster::coordinator {
 
 // The coordinator is ready if the store answers, and if it is a voter that has caught up with a
 // leader. REQUIRES: the coordinator and the store outlive the pages.
-status::Pages status_pages(const Coordinator& coordinator, store::Store& store,
-                           const status::Process& process);
+status::StatusPages status_pages(const Coordinator& coordinator, store::Store& store,
+                                 const status::Process& process);
 
-std::string health_json(const ClusterState& state, const std::string& version);
-status::Metrics metrics_of(const ClusterState& state);
+std::string health_json(const KnownCluster& state, const std::string& version);
+status::Metrics metrics_of(const KnownCluster& state);
 
 }  // namespace zkp::cluster::coordinator

@@ -49,7 +49,7 @@ TEST_F(StatusTest, HealthDescribesTheClusterInOneLine) {
 }
 
 TEST_F(StatusTest, WithoutALeaderItIsAliveButNotReady) {
-  const ClusterState nobody{.raft = {.node_id = "coordinator-1"},
+  const KnownCluster nobody{.raft = {.node_id = "coordinator-1"},
                             .agreement = std::make_shared<const consensus::Agreement>()};
   const auto health = nlohmann::json::parse(health_json(nobody, "1.2.3"));
   EXPECT_EQ(health["status"], "healthy");

@@ -26,7 +26,7 @@ constexpr base::Duration kStartDelay{500};
 constexpr base::Duration kMarkTimeEvery{500};
 constexpr base::Duration kRemoveFilesEvery = std::chrono::hours(1);
 
-std::uint64_t bytes_of(const statement::Proof& proof) {
+std::uint64_t bytes_of(const statement::JsonProof& proof) {
   return proof.proof_json.size() + proof.public_signals_json.size() + proof.receipt.size();
 }
 std::uint64_t bytes_of(const scheduler::Claim& claim) { return claim.input_bytes; }
@@ -46,14 +46,14 @@ scheduler::Effect effect_of(const auto& job) { return job; }
 
 // Returns the attempt that the effect ends without a proof, or null.
 const task::AttemptRef* attempt_ended_by(const scheduler::Effect& effect) {
-  if (const auto* release = std::get_if<scheduler::Release>(&effect)) return &release->ref;
+  if (const auto* release = std::get_if<scheduler::Requeue>(&effect)) return &release->ref;
   if (const auto* fail = std::get_if<scheduler::Fail>(&effect)) return &fail->ref;
   return nullptr;
 }
 
 // A queue for one kind of store call. The call takes a batch of jobs, and returns any results.
 template <class Job, class Result = scheduler::Event>
-struct Step {
+struct CallQueue {
   using Call = std::function<base::Result<std::vector<Result>>(const std::vector<Job>&)>;
 
   Call call;
@@ -139,7 +139,7 @@ class BatchedWork final : public TermWork {
   // --- Batches ----------------------------------------------------------------------------------
 
   template <class Job, class Result>
-  void add(Step<Job, Result>& step, std::type_identity_t<Job> job) {
+  void add(CallQueue<Job, Result>& step, std::type_identity_t<Job> job) {
     if (bytes_of(job) > kMaxBatchedBytes) return run_alone(step, std::move(job), kFirstRetry);
     step.waiting.push_back(std::move(job));
     begin_batch(step);
@@ -147,7 +147,7 @@ class BatchedWork final : public TermWork {
 
   // Starts the next batch after the events that are already queued, which may add more jobs.
   template <class Job, class Result>
-  void begin_batch(Step<Job, Result>& step) {
+  void begin_batch(CallQueue<Job, Result>& step) {
     if (step.is_busy || step.waiting.empty()) return;
     step.is_busy = true;
     EventLoop::Task begin = in_term([this, &step] {
@@ -161,7 +161,8 @@ class BatchedWork final : public TermWork {
   }
 
   template <class Job, class Result>
-  void run_alone(Step<Job, Result>& step, std::type_identity_t<Job> job, base::Duration pause) {
+  void run_alone(CallQueue<Job, Result>& step, std::type_identity_t<Job> job,
+                 base::Duration pause) {
     std::vector<Job> jobs;
     jobs.push_back(std::move(job));
     run_jobs(step, std::move(jobs), pause, [] {});
@@ -169,7 +170,7 @@ class BatchedWork final : public TermWork {
 
   // After an error, each job is retried alone, so that a job that always fails blocks no other.
   template <class Job, class Result>
-  void run_jobs(Step<Job, Result>& step, std::vector<Job> batch, base::Duration pause,
+  void run_jobs(CallQueue<Job, Result>& step, std::vector<Job> batch, base::Duration pause,
                 const EventLoop::Task& afterwards) {
     using Results = base::Result<std::vector<Result>>;
     const auto jobs = std::make_shared<const std::vector<Job>>(std::move(batch));
@@ -257,16 +258,17 @@ class BatchedWork final : public TermWork {
   // Callbacks hold weak pointers to this token, to find out whether this object still exists.
   const std::shared_ptr<const int> alive_ = std::make_shared<int>();
 
-  Step<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &deps_.work, term_)};
+  CallQueue<scheduler::Claim> claims_{std::bind_front(&LeaderWork::claim, &deps_.work, term_)};
   std::map<task::AttemptRef, base::Time> held_starts_;
-  Step<AttemptStart, AttemptStart> starts_{
+  CallQueue<AttemptStart, AttemptStart> starts_{
       std::bind_front(&LeaderWork::record_starts, &deps_.work, term_)};
-  Step<scheduler::Progress> progress_{
+  CallQueue<scheduler::Progress> progress_{
       std::bind_front(&LeaderWork::report_progress, &deps_.work, term_), kProgressDelay};
-  Step<scheduler::Verify, ProofCheck> proofs_{
+  CallQueue<scheduler::Verify, ProofCheck> proofs_{
       std::bind_front(&LeaderWork::begin_checks, &deps_.work)};
-  Step<CheckedProof> verdicts_{std::bind_front(&LeaderWork::store_verdicts, &deps_.work, term_)};
-  Step<scheduler::Effect> others_{[&work = deps_.work, term = term_](const auto& effects) {
+  CallQueue<CheckedProof> verdicts_{
+      std::bind_front(&LeaderWork::store_verdicts, &deps_.work, term_)};
+  CallQueue<scheduler::Effect> others_{[&work = deps_.work, term = term_](const auto& effects) {
     return work.carry_out(term, effects.front());
   }};
 };

@@ -64,8 +64,8 @@ TEST_F(CoordinatorTest, AmongManyProofsAtOnceOnlyTheWrongOneIsRejected) {
     submit("7");
     refs.push_back(next_assignment(workers.back()));
   }
-  const task::Proof right = prove(inputs_of("7"));
-  const task::Proof wrong{prove(inputs_of("8")).proof_json, right.public_signals_json};
+  const task::JsonProof right = prove(inputs_of("7"));
+  const task::JsonProof wrong{prove(inputs_of("8")).proof_json, right.public_signals_json};
   for (std::size_t i = 0; i < kWorkers; ++i) {
     succeed(*coordinator, workers[i], refs[i], i == kLiar ? wrong : right);
   }

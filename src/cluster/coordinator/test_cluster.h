@@ -28,7 +28,7 @@ struct TestKey {
   std::string secrets;
   static const TestKey& get();
 };
-task::Proof prove(const catalogue::Inputs& inputs);
+task::JsonProof prove(const catalogue::Inputs& inputs);
 catalogue::Inputs inputs_of(const std::string& number);
 
 // The worker's end of a connection. It records what the coordinator sends.
@@ -78,7 +78,7 @@ class CoordinatorTest : public testing::Test {
   static void send_event(Coordinator& coordinator, const WorkerPtr& worker, v1::WorkerEvent event);
   static void start(Coordinator& coordinator, const WorkerPtr& worker, const v1::AttemptRef& ref);
   static void succeed(Coordinator& coordinator, const WorkerPtr& worker, const v1::AttemptRef& ref,
-                      const task::Proof& proof);
+                      const task::JsonProof& proof);
   static v1::AttemptRef next_assignment(const WorkerPtr& worker);
 
   std::mutex mutex_;

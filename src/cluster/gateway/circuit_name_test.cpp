@@ -33,7 +33,7 @@ class CircuitNameTest : public GatewayTest {
     complete(task, {"{}", "[]"});
     return task.statement.circuit.id_in_project();
   }
-  json verify(const std::string& name, const task::Proof& proof) {
+  json verify(const std::string& name, const task::JsonProof& proof) {
     return client().post("/api/v1/verify", claim_of(name, proof).dump()).json();
   }
   io::http::TestReply use(const json& change, const std::string& name = "vote") {
@@ -71,8 +71,8 @@ TEST_F(CircuitNameTest, AForgeableKeyDoesNotBecomeCurrent) {
   key.delta2 = key.gamma2;
   const std::vector<prover::math::Fr> signals{prover::math::Fr::from_u64(999)};
   const auto sum = prover::math::G1::from_affine(key.ic[1]) * signals[0] + key.ic[0];
-  const task::Proof forged{groth16::write_proof_json({key.alpha1, key.beta2, -sum.to_affine()}),
-                           groth16::write_public_json(signals)};
+  const task::JsonProof forged{groth16::write_proof_json({key.alpha1, key.beta2, -sum.to_affine()}),
+                               groth16::write_public_json(signals)};
   add(groth16::write_verification_key_json(key), SetupKind::insecure);
   EXPECT_EQ(prove("vote@2"), "vote@2");
   EXPECT_EQ(show("vote")["circuit"], "vote@1");

@@ -364,7 +364,7 @@ TEST_F(TimingTest, WaitsAndStreamsSayWhetherTheTimeOfAWitnessVaries) {
     const auto id = submit(task.dump());
     const auto running = run_next();
     const task::Stages stages{.timing = statement::Timing::uniform, .witness_time_varies = varies};
-    const task::Proof proof{.proof_json = "{}", .public_signals_json = "[]"};
+    const task::JsonProof proof{.proof_json = "{}", .public_signals_json = "[]"};
     ASSERT_TRUE(store_->tasks()
                     .complete_all(kTerm, {{id, running.attempt, proof, {}, stages}}, clock_.now())
                     .ok());

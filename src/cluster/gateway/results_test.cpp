@@ -343,7 +343,7 @@ TEST_F(ResultsTest, AWaitGoesOnWithTheRemainingTasks) {
 TEST_F(ResultsTest, LargeResultsComeInSeveralResponses) {
   publish(proved_addition());
   const Ids ids{labelled(), labelled()};
-  task::Proof large = proved_addition().proof;
+  task::JsonProof large = proved_addition().proof;
   large.public_signals_json = json::array({std::string(3 << 20, '1')}).dump();
   for (int i = 0; i < 2; ++i) complete(run_next(), large);
   EXPECT_EQ(get("results")["results"].size(), 1U);

@@ -53,7 +53,7 @@ class TestCluster final : public ClusterView {
 
 struct ProvedCircuit {
   store::Circuit circuit;
-  task::Proof proof;
+  task::JsonProof proof;
 };
 
 inline ProvedCircuit prove_circuit(const char* type, const catalogue::Inputs& inputs) {
@@ -87,7 +87,7 @@ inline const ProvedCircuit& proved_addition() {
 }
 
 // Returns the body of POST /api/v1/verify for this proof.
-inline nlohmann::json claim_of(const std::string& circuit, const task::Proof& proof) {
+inline nlohmann::json claim_of(const std::string& circuit, const task::JsonProof& proof) {
   return {{"circuit_type", circuit},
           {"proof", nlohmann::json::parse(proof.proof_json)},
           {"public_signals", nlohmann::json::parse(proof.public_signals_json)}};
@@ -159,7 +159,7 @@ class GatewayTest : public testing::Test {
     const auto sealed = store_->tasks().sealed_inputs(task.id).value();
     return base::to_string(keys_.open(owner, sealed).value().reveal());
   }
-  void complete(const task::Task& task, const task::Proof& proof) {
+  void complete(const task::Task& task, const task::JsonProof& proof) {
     clock_.advance(base::Duration(41));
     EXPECT_TRUE(complete_one(*store_, kTerm, task.id, task.attempt, proof, clock_.now()).ok());
   }

@@ -112,7 +112,7 @@ struct CheckOptions {
 };
 
 // A family of circuits that comes with the network.
-struct Family {
+struct FamilyInfo {
   statement::CatalogueEntry entry;
   std::uint64_t example_constraint_count = 0;  // The count is for entry.example_shape.
 };
@@ -141,7 +141,7 @@ class Checker {
  public:
   virtual ~Checker() = default;
 
-  [[nodiscard]] virtual std::span<const Family> families() const = 0;
+  [[nodiscard]] virtual std::span<const FamilyInfo> families() const = 0;
   // Fails with invalid_argument if the family has no circuit of these sizes, and with not_found if
   // there is no such family. size_of() and files_of() fail in the same way.
   virtual base::Status check_shape(const Shape& shape) const = 0;
@@ -211,7 +211,7 @@ class Checker {
   virtual base::Result<std::string> solidity_contract(const RecordedKey& key) const = 0;
   // Returns the arguments for that contract's function, as snarkjs prints them. REQUIRES: verify()
   // has returned the proof. Fails with data_loss if the proof was damaged since then.
-  virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
+  virtual base::Result<std::string> solidity_calldata(const statement::JsonProof& proof) const = 0;
 
   struct Counts {
     std::size_t waiting = 0;   // The number of proofs that are being verified.

@@ -110,8 +110,8 @@ class Prover {
   // Calculates the witness, proves, and verifies the proof. `get_file` provides results of load().
   // The errors of open_inputs() and get_file() are passed on. Any other error has the subject that
   // is at fault: `inputs`, the witness `wtns`, the program `wasm`, the key `zkey`, or the `r1cs`.
-  virtual base::Result<statement::Proof> prove(const ProofTask& task, const GetFile& get_file,
-                                               const prover::Job& job) const = 0;
+  virtual base::Result<statement::JsonProof> prove(const ProofTask& task, const GetFile& get_file,
+                                                   const prover::Job& job) const = 0;
 
   // Does the computation of prove() on a secret share of a witness (docs/PRIVATE_PROVING.md), with
   // the same errors. The answer is not a proof, and only the client can tell whether it is right.

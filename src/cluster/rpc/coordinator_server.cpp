@@ -172,10 +172,10 @@ class Stream final : public Session,
   bool finished_ = false;  // Finish() has been called.
 };
 
-class Service final : public v1::Coordinator::CallbackService {
+class CoordinatorService final : public v1::Coordinator::CallbackService {
  public:
-  Service(SessionHandler& handler, store::ArtifactStore& artifacts,
-          std::shared_ptr<io::certificates::RejectionLog> rejections)
+  CoordinatorService(SessionHandler& handler, store::ArtifactStore& artifacts,
+                     std::shared_ptr<io::certificates::RejectionLog> rejections)
       : handler_(handler), files_(artifacts), rejections_(std::move(rejections)) {}
 
   grpc::ServerBidiReactor<v1::WorkerEvent, v1::Instruction>* Work(
@@ -250,7 +250,7 @@ class GrpcServer final : public CoordinatorServer {
 
  private:
   const std::shared_ptr<io::certificates::RejectionLog> rejections_;
-  Service service_;
+  CoordinatorService service_;
   std::unique_ptr<grpc::Service> administration_;
   std::unique_ptr<grpc::Server> server_;
   int port_ = 0;

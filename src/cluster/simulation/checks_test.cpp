@@ -8,7 +8,7 @@ using task::Status;
 
 // Limits on how long something may be wrong while a leader is able to act.
 constexpr auto kMaxTimeToNotice = 2s;  // The leader must notice an ended lease, and tell the store.
-constexpr auto kMaxTimeToFindAttempts = coordinator::scheduler::Options{}.compare;
+constexpr auto kMaxTimeToFindAttempts = coordinator::scheduler::Policy{}.compare;
 constexpr auto kMaxTimeInQueue = 3s + kMaxTimeToNotice;
 constexpr auto kMaxTimeWithoutProgress = 10min;  // No backoff is this long.
 
@@ -45,7 +45,7 @@ void Simulation::check() {
 std::optional<Simulation::Leader> Simulation::find_leader() {
   const auto machine = std::ranges::find(machines_, raft_.leader(), &Machine::id);
   if (machine == machines_.end() || !machine->coordinator) return std::nullopt;
-  coordinator::ClusterState state = machine->coordinator->cluster();
+  coordinator::KnownCluster state = machine->coordinator->cluster();
   if (!state.problem.empty() || state.raft.role != consensus::Role::leader) return std::nullopt;
   if (std::exchange(leaders_term_, state.raft.term) != state.raft.term) {
     leader_since_ = schedule_.now();

@@ -24,10 +24,10 @@ class MachineClock final : public base::Clock {
 };
 
 // One coordinator's connection to the store. Its notifications are late, and sometimes lost.
-class Connection final : public store::FaultyStore {
+class StoreLink final : public store::FaultyStore {
  public:
   // REQUIRES: all arguments outlive the connection.
-  Connection(Store& store, Schedule& schedule, const Faults& faults)
+  StoreLink(Store& store, Schedule& schedule, const Faults& faults)
       : FaultyStore(store), store_(store), schedule_(schedule), faults_(faults) {
     set([this](std::string_view call) { return draw_fault(call); });
   }

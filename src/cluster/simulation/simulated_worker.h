@@ -26,7 +26,7 @@ using worker::read_instruction;
 using worker::write_hello;
 using worker::write_message;
 
-struct Environment {
+struct Surroundings {
   Schedule& schedule;
   const Faults& faults;
   store::ArtifactStore& artifacts;
@@ -62,7 +62,7 @@ class SimulatedWorker {
     statement::ProofSystems proof_systems = {statement::kGroth16};
   };
   // REQUIRES: the environment outlives the worker.
-  SimulatedWorker(const Environment& world, std::string name, const Traits& traits)
+  SimulatedWorker(const Surroundings& world, std::string name, const Traits& traits)
       : world_(world), schedule_(world.schedule), name_(std::move(name)), traits_(traits) {}
 
   [[nodiscard]] const std::string& name() const { return name_; }
@@ -78,7 +78,7 @@ class SimulatedWorker {
   void start() {
     if (machine_) return;
     schedule_.note("{} starts", name_);
-    machine_.emplace(machine::Options{.id = {name_},
+    machine_.emplace(machine::Profile{.id = {name_},
                                       .slots = kSlots,
                                       .memory_bytes = traits_.memory_bytes,
                                       .proof_systems = traits_.proof_systems},
@@ -187,7 +187,7 @@ class SimulatedWorker {
     if (at == Schedule::Moment::max() || at == tick_at_) return;
     tick_at_ = at;
     later(std::chrono::ceil<microseconds>(at - schedule_.now()), [this, at] {
-      if (tick_at_ == at) feed(machine::Tick{});
+      if (tick_at_ == at) feed(machine::TimerFired{});
     });
   }
 
@@ -253,7 +253,7 @@ class SimulatedWorker {
         base::as_bytes(assign.inputs()));
     if (!inputs.ok())
       return world_.report_violation("a task came with the files of another circuit");
-    task::Proof proof = prove_square(base::as_text(inputs->reveal())).value();
+    task::JsonProof proof = prove_square(base::as_text(inputs->reveal())).value();
     if (!traits_.honest && schedule_.chance(world_.faults.wrong_proof)) {
       proof.public_signals_json = "[2]";
     }
@@ -300,7 +300,7 @@ class SimulatedWorker {
     });
   }
 
-  const Environment& world_;
+  const Surroundings& world_;
   Schedule& schedule_;
   const std::string name_;
   const Traits traits_;

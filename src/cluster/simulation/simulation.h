@@ -51,14 +51,14 @@ class Simulation {
   struct Machine {
     std::string id;
     std::unique_ptr<MachineClock> clock;
-    std::unique_ptr<Connection> store;
+    std::unique_ptr<StoreLink> store;
     std::unique_ptr<consensus::Consensus> consensus;
     std::shared_ptr<Port> port;
     // The coordinator, which is null while its process is not running.
     std::unique_ptr<coordinator::Coordinator> coordinator;
   };
   struct Leader {
-    coordinator::ClusterState state;
+    coordinator::KnownCluster state;
     Schedule::Moment since;  // When the checks first saw it able to act in this term.
   };
 
@@ -114,7 +114,7 @@ class Simulation {
   std::unique_ptr<store::Store::Subscription> subscription_;
   SimulatedRaft raft_;
   std::deque<Machine> machines_;
-  Environment environment_;
+  Surroundings environment_;
   std::deque<SimulatedWorker> workers_;
 
   // The outcomes that clients have been told about.

@@ -63,7 +63,7 @@ Simulation::Simulation(std::uint64_t seed)
     Machine& machine = machines_.emplace_back();
     machine.id = id;
     machine.clock = std::make_unique<MachineClock>(schedule_);
-    machine.store = std::make_unique<Connection>(*store_, schedule_, faults_);
+    machine.store = std::make_unique<StoreLink>(*store_, schedule_, faults_);
     start(machine);
   }
   for (std::size_t i = 1; i <= 3; ++i) {

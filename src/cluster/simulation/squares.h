@@ -13,19 +13,20 @@ inline const base::Bytes kSquareConstraints = base::to_bytes("square = root * ro
                          kSquareKey = base::to_bytes("the key of squares");
 
 // `inputs` is {"root": NUMBER}, which padding may follow.
-inline base::Result<statement::Proof> prove_square(std::string_view inputs) {
+inline base::Result<statement::JsonProof> prove_square(std::string_view inputs) {
   const auto json = nlohmann::json::parse(inputs.substr(0, inputs.find('}') + 1), nullptr, false);
   if (!json.contains("root") || !json["root"].is_number_unsigned()) {
     return base::Error{base::ErrorCode::invalid_argument, "want a number root"};
   }
   const auto root = json["root"].get<std::uint64_t>();
-  return statement::Proof{fmt::format(R"({{"root": {}}})", root), fmt::format("[{}]", root * root)};
+  return statement::JsonProof{fmt::format(R"({{"root": {}}})", root),
+                              fmt::format("[{}]", root * root)};
 }
 
 class SquareVerifier final : public prover::systems::Verifier {
  public:
-  base::Result<statement::Proof> verify(const statement::Proof& proof) const override {
-    ZKP_TRY(const statement::Proof right, prove_square(proof.proof_json));
+  base::Result<statement::JsonProof> verify(const statement::JsonProof& proof) const override {
+    ZKP_TRY(const statement::JsonProof right, prove_square(proof.proof_json));
     if (proof.public_signals_json == right.public_signals_json) return proof;
     return base::Error{base::ErrorCode::failed_precondition, "that is not a root of it"};
   }
@@ -75,7 +76,7 @@ class SquareChecker final : public proofs::Checker {
   base::Result<std::string> solidity_contract(const proofs::RecordedKey&) const override {
     ZKP_ASSERT(false);
   }
-  [[nodiscard]] std::span<const proofs::Family> families() const override { ZKP_ASSERT(false); }
+  [[nodiscard]] std::span<const proofs::FamilyInfo> families() const override { ZKP_ASSERT(false); }
   base::Result<proofs::FamilyRequest> read_request(std::string_view,
                                                    const nlohmann::json&) const override {
     ZKP_ASSERT(false);
@@ -99,7 +100,7 @@ class SquareChecker final : public proofs::Checker {
       const proofs::RegisteredKey&) const override {
     ZKP_ASSERT(false);
   }
-  base::Result<std::string> solidity_calldata(const statement::Proof&) const override {
+  base::Result<std::string> solidity_calldata(const statement::JsonProof&) const override {
     ZKP_ASSERT(false);
   }
 };

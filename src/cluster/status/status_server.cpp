@@ -15,7 +15,8 @@ using Reply = base::Result<http::Response>;
 
 class HttpStatusServer final : public StatusServer {
  public:
-  explicit HttpStatusServer(Pages pages) : pages_(std::move(pages)), pool_(1), disk_pool_(1) {}
+  explicit HttpStatusServer(StatusPages pages)
+      : pages_(std::move(pages)), pool_(1), disk_pool_(1) {}
   ~HttpStatusServer() override {
     if (server_) server_->stop();
     pool_.join();
@@ -50,7 +51,7 @@ class HttpStatusServer final : public StatusServer {
                              .body = std::move(text)};
   }
 
-  const Pages pages_;
+  const StatusPages pages_;
   ReadinessLog readiness_;
   http::BlockingPool pool_, disk_pool_;
   std::unique_ptr<http::Server> server_;
@@ -58,7 +59,8 @@ class HttpStatusServer final : public StatusServer {
 
 }  // namespace
 
-base::Result<std::unique_ptr<StatusServer>> StatusServer::start(const Options& options, Pages pages,
+base::Result<std::unique_ptr<StatusServer>> StatusServer::start(const Options& options,
+                                                                StatusPages pages,
                                                                 base::Random& random) {
   auto server = std::make_unique<HttpStatusServer>(std::move(pages));
   ZKP_CHECK(server->listen(options.listen, random));

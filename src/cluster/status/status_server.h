@@ -12,7 +12,7 @@
 namespace zkp::cluster::status {
 
 // The callbacks that produce the pages. They run on the server's threads.
-struct Pages {
+struct StatusPages {
   // `health` returns JSON for as long as the process runs. `ready` may block, and returns JSON or
   // the reason why the service cannot work.
   std::function<std::string()> health;
@@ -26,8 +26,8 @@ class StatusServer {
     std::string listen;  // A HOST:PORT. Port 0 selects any free port.
   };
   // REQUIRES: `random` and everything that `pages` use outlive the server.
-  static base::Result<std::unique_ptr<StatusServer>> start(const Options& options, Pages pages,
-                                                           base::Random& random);
+  static base::Result<std::unique_ptr<StatusServer>> start(const Options& options,
+                                                           StatusPages pages, base::Random& random);
   virtual ~StatusServer() = default;  // The destructor stops the server.
 
   // Returns HOST:PORT, with the port that is actually in use.

@@ -17,9 +17,9 @@ using io::http::TestClient;
 class StatusServerTest : public testing::Test {
  protected:
   std::unique_ptr<StatusServer> start(base::Result<std::string> ready) {
-    Pages pages{.health = [] { return std::string(R"({"status":"healthy"})"); },
-                .ready = [ready] { return ready; },
-                .metrics = [] { return std::string("zkp_numbers 1\n"); }};
+    StatusPages pages{.health = [] { return std::string(R"({"status":"healthy"})"); },
+                      .ready = [ready] { return ready; },
+                      .metrics = [] { return std::string("zkp_numbers 1\n"); }};
     return StatusServer::start({.listen = "127.0.0.1:0"}, std::move(pages), random_).value();
   }
 

@@ -239,7 +239,7 @@ class TaskStore {
   struct Completion {
     TaskId id;
     Attempt attempt;
-    task::Proof proof;
+    task::JsonProof proof;
     // The start of the attempt, if it has not been stored. It is applied first.
     std::optional<base::Time> started_at = {};
     std::optional<task::Stages> stages = {};

@@ -74,8 +74,8 @@ struct Options {
 inline constexpr int kLossesBeforeIsolation = 2, kMaxLosses = 4;
 
 using statement::CircuitId;
+using statement::JsonProof;
 using statement::ProjectId;
-using statement::Proof;
 
 // A task as the store keeps it, without its inputs.
 struct Task {
@@ -106,7 +106,7 @@ struct Task {
   std::uint64_t input_bytes = 0;
   std::uint64_t memory_floor_bytes = 0;  // The task needs a worker with more memory than this.
   // A completed task has its proof, and the digests of the files with which the proof was made.
-  std::optional<Proof> proof;
+  std::optional<JsonProof> proof;
   std::string circuit_digest, key_digest;
   // Only a failed task has a failure.
   std::optional<Failure> failure;

@@ -75,8 +75,8 @@ Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction) {
   return Outcome::applied;
 }
 
-Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const CircuitFiles& files,
-                 base::Time now, const std::optional<Stages>& stages) {
+Outcome complete(TaskRecord& record, Attempt attempt, const JsonProof& proof,
+                 const FileDigests& files, base::Time now, const std::optional<Stages>& stages) {
   Task& task = record.task;
   if (is_terminal(task.status)) return Outcome::superseded;
   if (AttemptRecord* maker = find(record, attempt)) {

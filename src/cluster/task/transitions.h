@@ -54,7 +54,7 @@ struct Release {
 };
 
 // The digests of the files with which a proof was made.
-struct CircuitFiles {
+struct FileDigests {
   std::string circuit_digest, key_digest;
 };
 
@@ -76,8 +76,9 @@ Outcome start(TaskRecord& record, Attempt attempt, base::Time now);
 // Sets the task's progress to clamp_progress(fraction), if this attempt is in flight.
 Outcome report_progress(TaskRecord& record, Attempt attempt, double fraction);
 // Completes the task with a proof from any attempt, even an old one, unless the task is terminal.
-Outcome complete(TaskRecord& record, Attempt attempt, const Proof& proof, const CircuitFiles& files,
-                 base::Time now, const std::optional<Stages>& stages = {});
+Outcome complete(TaskRecord& record, Attempt attempt, const JsonProof& proof,
+                 const FileDigests& files, base::Time now,
+                 const std::optional<Stages>& stages = {});
 // Ends the attempt without a result. The task is pending again.
 Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Term term,
                 base::Time now);

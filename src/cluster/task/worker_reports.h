@@ -54,7 +54,7 @@ struct AttemptReturned {  // The leader has recalled the attempt, which had not 
 struct AttemptSucceeded {
   WorkerId worker;
   AttemptRef ref;
-  Proof proof;
+  JsonProof proof;
   std::optional<Stages> stages = {};
 };
 struct AttemptFailed {

@@ -27,12 +27,12 @@ std::string trace_id_of(const Task& task) {
   return id.empty() ? derived_id("trace " + task.id.to_string(), kTraceIdDigits) : id;
 }
 
-struct Period {
+struct TimeSpan {
   base::Time start, end;
 };
 
 // `number` tells the parent's children with the same name apart.
-Span child_of(const Span& parent, const char* name, Period period, std::uint64_t number = 0) {
+Span child_of(const Span& parent, const char* name, TimeSpan period, std::uint64_t number = 0) {
   const base::Time start = std::clamp(period.start, parent.start, parent.end);
   return {
       .trace_id = parent.trace_id,

@@ -36,7 +36,7 @@ base::Result<std::shared_ptr<TaskTracer>> open_tracer(const otlp::Service& servi
 }  // namespace
 
 TaskTracer::TaskTracer(std::shared_ptr<const otlp::Settings> settings,
-                       std::unique_ptr<otlp::Transport> transport, store::TaskStore& tasks,
+                       std::unique_ptr<otlp::SpanTransport> transport, store::TaskStore& tasks,
                        base::Random& random, otlp::ExporterTiming timing)
     : settings_(std::move(settings)),
       tasks_(tasks),

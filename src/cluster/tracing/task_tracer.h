@@ -20,7 +20,7 @@ class TaskTracer {
 
   // REQUIRES: `tasks` and `random` outlive the tracer.
   TaskTracer(std::shared_ptr<const otlp::Settings> settings,
-             std::unique_ptr<otlp::Transport> transport, store::TaskStore& tasks,
+             std::unique_ptr<otlp::SpanTransport> transport, store::TaskStore& tasks,
              base::Random& random, otlp::ExporterTiming timing = {});
   // Reads the remaining tasks, and then sends their spans, each for at most timing.max_flush.
   ~TaskTracer();

@@ -46,8 +46,8 @@ class TextProver final : public proofs::Prover {
   base::Result<proofs::LoadedFileRef> load(proofs::FileKind, base::MappedFile file) const override {
     return proofs::LoadedFileRef(std::make_shared<Key>(base::as_text(file.bytes())));
   }
-  base::Result<statement::Proof> prove(const proofs::ProofTask&, const proofs::GetFile&,
-                                       const prover::Job&) const override {
+  base::Result<statement::JsonProof> prove(const proofs::ProofTask&, const proofs::GetFile&,
+                                           const prover::Job&) const override {
     return base::Error{base::ErrorCode::internal, "makes no proofs"};
   }
   base::Result<proofs::NewKey> make_key(const statement::Shape&,

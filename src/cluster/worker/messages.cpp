@@ -134,7 +134,7 @@ base::Result<machine::Event> read_instruction(const v1::Instruction& instruction
       return Event(machine::Acknowledged{ref});
     }
     case v1::Instruction::kDrain:
-      return Event(machine::DrainRequested{});
+      return Event(machine::DrainOrdered{});
     case v1::Instruction::kSetup: {
       ZKP_TRY(auto circuit, CircuitId::parse(instruction.setup().circuit_id()));
       return Event(machine::SetupRequested{std::move(circuit)});
@@ -170,9 +170,9 @@ base::Result<std::pair<AttemptRef, AttemptResult>> read_result(v1::WorkerEvent e
   if (event.has_succeeded()) {
     v1::Succeeded& succeeded = *event.mutable_succeeded();
     ZKP_TRY(const AttemptRef ref, read_ref(succeeded.ref()));
-    task::Proof proof{std::move(*succeeded.mutable_proof_json()),
-                      std::move(*succeeded.mutable_public_signals_json()),
-                      std::move(*succeeded.mutable_receipt())};
+    task::JsonProof proof{std::move(*succeeded.mutable_proof_json()),
+                          std::move(*succeeded.mutable_public_signals_json()),
+                          std::move(*succeeded.mutable_receipt())};
     return std::pair(ref, AttemptResult(Success{std::move(proof), rpc::read_stages(succeeded)}));
   }
   if (event.has_failed()) {

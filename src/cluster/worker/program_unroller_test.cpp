@@ -45,8 +45,8 @@ class SizeProver final : public proofs::Prover {
   base::Result<proofs::LoadedFileRef> load(FileKind, base::MappedFile) const override {
     return proofs::LoadedFileRef(std::make_shared<File>(alive));
   }
-  base::Result<statement::Proof> prove(const proofs::ProofTask&, const proofs::GetFile&,
-                                       const prover::Job&) const override {
+  base::Result<statement::JsonProof> prove(const proofs::ProofTask&, const proofs::GetFile&,
+                                           const prover::Job&) const override {
     return base::Error{base::ErrorCode::internal, "makes no proofs"};
   }
   base::Result<proofs::NewKey> make_key(const statement::Shape&,

@@ -68,7 +68,7 @@ status::Metrics metrics_of(const WorkerState& state) {
   return metrics;
 }
 
-status::Pages status_pages(const Worker& worker, const status::Process& process) {
+status::StatusPages status_pages(const Worker& worker, const status::Process& process) {
   return {.health = [&worker] { return health_json(worker.state()); },
           .ready = [&worker] { return ready_json(worker.state()); },
           .metrics =

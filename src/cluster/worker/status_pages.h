@@ -10,7 +10,7 @@
 namespace zkp::cluster::worker {
 
 // The worker is ready while it is connected to a leader. REQUIRES: the worker outlives the pages.
-status::Pages status_pages(const Worker& worker, const status::Process& process);
+status::StatusPages status_pages(const Worker& worker, const status::Process& process);
 
 std::string health_json(const WorkerState& state);
 status::Metrics metrics_of(const WorkerState& state);

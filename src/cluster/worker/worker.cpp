@@ -169,7 +169,7 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
 
   bool drain(std::chrono::milliseconds grace) override {
     std::unique_lock lock(mutex_);
-    feed(machine::DrainRequested{});
+    feed(machine::DrainOrdered{});
     return changed_.wait_for(lock, grace, [&] { return machine_.is_idle(); });
   }
 
@@ -282,7 +282,7 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
       }
       feed(*event);
     }
-    if (std::holds_alternative<machine::DrainRequested>(*event) && options_.on_drain) {
+    if (std::holds_alternative<machine::DrainOrdered>(*event) && options_.on_drain) {
       options_.on_drain();
     }
   }
@@ -364,7 +364,7 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
     const auto read = rpc::read_statement(assign.statement());
     if (!read.ok()) return task::Failure{task::FailureCode::internal, read.error().message};
     const statement::Statement& statement = *read;
-    const auto proof = catch_bad_alloc([&]() -> base::Result<statement::Proof> {
+    const auto proof = catch_bad_alloc([&]() -> base::Result<statement::JsonProof> {
       receipt.circuit = statement.circuit.id_in_project();
       sources.circuit = statement.circuit.to_string();
       if (const statement::Shape* shape = statement.circuit.shape()) sources.built_in = *shape;
@@ -384,7 +384,7 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
       ZKP_TRY(const auto constraints, get_constraints(assign, work, job.stop));
       proofs::ProofTask task{statement, open_inputs};
       if (constraints) task.constraints = constraints->bytes();
-      ZKP_TRY(statement::Proof result, prover_.prove(task, get_file, job));
+      ZKP_TRY(statement::JsonProof result, prover_.prove(task, get_file, job));
       receipt.result = {{"proof", nlohmann::json::parse(result.proof_json)},
                         {"public_signals", nlohmann::json::parse(result.public_signals_json)}};
       result.receipt = sign(std::move(receipt));
@@ -458,7 +458,7 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
   // Decrypts the secret share that the client has encrypted inside the inputs, and encrypts the
   // answer for the client. The receipt is encrypted too, because it would let a reader test guesses
   // of the witness.
-  base::Result<statement::Proof> answer_share(
+  base::Result<statement::JsonProof> answer_share(
       const std::function<base::Result<base::SecretBytes>()>& open_inputs, Receipt receipt,
       const proofs::GetFile& get_file, const prover::Job& job) {
     base::HpkeReplyKey answer_key;
@@ -478,8 +478,8 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
     plain.append(answer.reveal());
     plain.append(base::as_bytes(sign(std::move(receipt))));
     const base::Bytes sealed = base::hpke_seal_reply(answer_key, plain.reveal(), random_);
-    return statement::Proof{.proof_json = '"' + base::to_base64(sealed) + '"',
-                            .public_signals_json = "[]"};
+    return statement::JsonProof{.proof_json = '"' + base::to_base64(sealed) + '"',
+                                .public_signals_json = "[]"};
   }
 
   // --- The thread that writes results to disk ---------------------------------------------------
@@ -560,7 +560,7 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
       changed_.wait_until(lock, stop, next, [&] { return machine_.next_tick() != next; });
       for (const ProgressWatch::Owner& owner : watch_.take_advanced())
         feed(machine::Advanced{owner});
-      feed(machine::Tick{});
+      feed(machine::TimerFired{});
     }
   }
 

@@ -10,7 +10,7 @@ namespace {
 constexpr std::size_t kMaxIdleHandles = 8;
 constexpr int kStallCheckMs = 250;
 
-base::Result<Response> run_to_end(CURLM* multi, Transfer& transfer, const Request& request) {
+base::Result<Received> run_to_end(CURLM* multi, Transfer& transfer, const Outgoing& request) {
   using std::chrono::steady_clock;
   const Libcurl& curl = *libcurl();
   const std::stop_callback on_stop(request.stop, [&] { curl.multi_wakeup(multi); });
@@ -36,7 +36,7 @@ base::Result<Response> run_to_end(CURLM* multi, Transfer& transfer, const Reques
 
 }  // namespace
 
-base::Result<std::unique_ptr<Client>> Client::open(Options options) {
+base::Result<std::unique_ptr<Client>> Client::open(ConnectOptions options) {
   if (!libcurl().ok()) return libcurl().error();
   return std::unique_ptr<Client>(new Client(std::move(options)));
 }
@@ -45,7 +45,7 @@ Client::~Client() {
   for (CURLM* multi : idle_) libcurl()->multi_cleanup(multi);
 }
 
-base::Result<Response> Client::send(const Request& request) {
+base::Result<Received> Client::send(const Outgoing& request) {
   Transfer transfer(options_, request);
   CURLM* const multi = take_handle();
   ZKP_ASSERT(multi != nullptr);

@@ -13,8 +13,8 @@ namespace {
 
 constexpr int kMaxPollMs = 60'000;
 
-Options options_for_posts() {
-  Options options{.cas = readable_cas(), .caches_cas = true};
+ConnectOptions options_for_posts() {
+  ConnectOptions options{.cas = readable_cas(), .caches_cas = true};
   // With a folder, libcurl parses the file again for each connection, which delays all others.
   if (!options.cas.file.empty() && std::getenv("SSL_CERT_DIR") == nullptr) {
     options.cas.folder.clear();
@@ -24,7 +24,7 @@ Options options_for_posts() {
 
 // One post, from its beginning to its answer.
 struct OpenPost {
-  OpenPost(const Options& options, Poster::Post&& post, Poster::OnAnswer callback)
+  OpenPost(const ConnectOptions& options, Poster::Post&& post, Poster::OnAnswer callback)
       : body(std::move(post.body)),
         request{.method = "POST",
                 .url = std::move(post.url),
@@ -36,20 +36,21 @@ struct OpenPost {
 
   // A status counts even if the rest of the answer did not arrive.
   void finish(CURLcode code) {
-    const Response response = transfer.finish(code).value();
+    const Received response = transfer.finish(code).value();
     if (response.status >= 200) {
       on_answer({.status = static_cast<int>(response.status), .retry_after = response.retry_after});
       return;
     }
-    const Failure failure = response.failure.value_or(Failure{.text = "no final status"});
-    on_answer({.failure = failure.kind == Failure::Kind::bad_certificate
+    const TransferError failure =
+        response.failure.value_or(TransferError{.text = "no final status"});
+    on_answer({.failure = failure.kind == TransferError::Kind::bad_certificate
                               ? "its certificate has expired, is for another name, or is from a "
                                 "CA that is not in the gateway's SSL_CERT_FILE"
                               : failure.text});
   }
 
   const std::string body;
-  const Request request;
+  const Outgoing request;
   Transfer transfer;
   const Poster::OnAnswer on_answer;
 };
@@ -102,7 +103,7 @@ class MultiPoster final : public Poster {
   }
 
   const Libcurl& curl_;
-  const Options options_ = options_for_posts();
+  const ConnectOptions options_ = options_for_posts();
   CURLM* const multi_ = curl_.multi_init();
   std::mutex mutex_;
   std::vector<std::unique_ptr<OpenPost>> waiting_;

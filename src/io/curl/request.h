@@ -21,7 +21,7 @@
 namespace zkp::io::curl {
 
 // Says how connections are made.
-struct Options {
+struct ConnectOptions {
   // Only the CAs in these places are trusted. An empty text names no place.
   base::TrustedCas cas = {};
   std::string cas_pem = {};  // These are certificates in memory, for a process in a sandbox.
@@ -41,7 +41,7 @@ struct Part {
 };
 
 // REQUIRES: the bytes of the body and of the parts outlive the request.
-struct Request {
+struct Outgoing {
   std::string method;
   std::string url;                        // Its path is sent as it is, with any "..".
   std::vector<std::string> headers = {};  // Each has the form "Name: value".
@@ -70,7 +70,7 @@ struct Request {
 };
 
 // Says why a transfer did not reach its end.
-struct Failure {
+struct TransferError {
   enum class Kind { unknown_host, no_connection, timed_out, bad_certificate, too_long, other };
   Kind kind = Kind::other;
   // This is libcurl's general text. Its detailed one can quote the URL or a proxy's password.
@@ -82,9 +82,9 @@ struct Failure {
 
 // A response can have both a status and a failure: a server that refuses a request may close the
 // connection before the body is sent.
-struct Response {
+struct Received {
   long status = 0;  // It is 0 if no response has begun.
-  std::optional<Failure> failure;
+  std::optional<TransferError> failure;
   std::map<std::string, std::string> headers;  // The names are in lower case.
   std::string body;
   // These are the values of the headers Date, Content-Length and Retry-After.

@@ -17,7 +17,7 @@ const char* or_null(const std::string& text) { return text.empty() ? nullptr : t
 
 }  // namespace
 
-Transfer::Transfer(const Options& options, const Request& request) : request_(request) {
+Transfer::Transfer(const ConnectOptions& options, const Outgoing& request) : request_(request) {
   ZKP_ASSERT(easy_ != nullptr);
   set(CURLOPT_URL, request.url.c_str());
   set(CURLOPT_PATH_AS_IS, 1L);
@@ -53,7 +53,7 @@ Transfer::~Transfer() {
   curl_.slist_free_all(headers_);
 }
 
-void Transfer::set_tls(const Options& options) {
+void Transfer::set_tls(const ConnectOptions& options) {
   set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
   for (const auto file : {CURLOPT_CAINFO, CURLOPT_PROXY_CAINFO})
     set(file, or_null(options.cas.file));
@@ -149,21 +149,21 @@ void Transfer::note_progress() {
   if (request_.progress) request_.progress(sent);
 }
 
-Failure Transfer::failure_of(CURLcode code) const {
-  Failure failure{.text = curl_.easy_strerror(code),
-                  .system_error = static_cast<int>(info<long>(CURLINFO_OS_ERRNO)),
-                  .proxy_status = info<long>(CURLINFO_HTTP_CONNECTCODE)};
+TransferError Transfer::failure_of(CURLcode code) const {
+  TransferError failure{.text = curl_.easy_strerror(code),
+                        .system_error = static_cast<int>(info<long>(CURLINFO_OS_ERRNO)),
+                        .proxy_status = info<long>(CURLINFO_HTTP_CONNECTCODE)};
   if (response_.body.size() > request_.max_answer_bytes) {
-    failure.kind = Failure::Kind::too_long;
+    failure.kind = TransferError::Kind::too_long;
   } else if (code == CURLE_COULDNT_RESOLVE_HOST) {
-    failure.kind = Failure::Kind::unknown_host;
+    failure.kind = TransferError::Kind::unknown_host;
   } else if (code == CURLE_COULDNT_CONNECT) {
-    failure.kind = Failure::Kind::no_connection;
+    failure.kind = TransferError::Kind::no_connection;
   } else if (code == CURLE_OPERATION_TIMEDOUT) {
-    failure.kind = Failure::Kind::timed_out;
+    failure.kind = TransferError::Kind::timed_out;
     failure.system_error = ETIMEDOUT;
   } else if (code == CURLE_PEER_FAILED_VERIFICATION) {
-    failure.kind = Failure::Kind::bad_certificate;
+    failure.kind = TransferError::Kind::bad_certificate;
     // libcurl compares the host names itself, so OpenSSL has no error code for a mismatch.
     const auto why = info<long>(CURLINFO_SSL_VERIFYRESULT);
     failure.verification = why <= X509_V_ERR_UNSPECIFIED ? X509_V_ERR_HOSTNAME_MISMATCH : why;
@@ -171,7 +171,7 @@ Failure Transfer::failure_of(CURLcode code) const {
   return failure;
 }
 
-base::Result<Response> Transfer::finish(CURLcode code) {
+base::Result<Received> Transfer::finish(CURLcode code) {
   ZKP_CHECK(callbacks_);
   if (code != CURLE_OK) response_.failure = failure_of(code);
   response_.status = info<long>(CURLINFO_RESPONSE_CODE);

@@ -12,7 +12,7 @@ namespace zkp::io::curl {
 class Transfer {
  public:
   // REQUIRES: libcurl().ok(), and both arguments outlive the transfer.
-  Transfer(const Options& options, const Request& request);
+  Transfer(const ConnectOptions& options, const Outgoing& request);
   ~Transfer();
   Transfer(const Transfer&) = delete;
   Transfer& operator=(const Transfer&) = delete;
@@ -27,7 +27,7 @@ class Transfer {
   }
 
   // Call it once, with libcurl's result. Fails only with an error of the request's sink or copy.
-  base::Result<Response> finish(CURLcode code);
+  base::Result<Received> finish(CURLcode code);
 
  private:
   // Passes bytes to libcurl piece by piece, without copying all of them first.
@@ -47,9 +47,9 @@ class Transfer {
     curl_.easy_getinfo(easy_, what, &value);
     return value;
   }
-  void set_tls(const Options& options);
+  void set_tls(const ConnectOptions& options);
   void set_body();
-  [[nodiscard]] Failure failure_of(CURLcode code) const;
+  [[nodiscard]] TransferError failure_of(CURLcode code) const;
   bool take(std::string_view piece);
 
   static std::size_t read(char* out, std::size_t one, std::size_t max, void* reader);
@@ -57,7 +57,7 @@ class Transfer {
   static std::size_t receive(const char* data, std::size_t one, std::size_t size, void* self);
 
   const Libcurl& curl_ = *libcurl();
-  const Request& request_;
+  const Outgoing& request_;
   CURL* const easy_ = curl_.easy_init();
   curl_slist* headers_ = nullptr;
   curl_mime* mime_ = nullptr;
@@ -66,7 +66,7 @@ class Transfer {
   curl_off_t marked_bytes_ = 0;  // The bytes moved when the timeout was restarted, at marked_at_.
   std::chrono::steady_clock::time_point marked_at_ = std::chrono::steady_clock::now();
   base::Status callbacks_;  // The error with which the sink or the copy has ended the transfer.
-  Response response_;
+  Received response_;
 };
 
 }  // namespace zkp::io::curl

@@ -24,13 +24,13 @@ constexpr std::size_t kMaxAnswerBytes = 256 << 20;
 constexpr std::chrono::seconds kTimeoutAfterStop{5};
 
 // Returns what the user can do if there is no response.
-const char* advice_for(curl::Failure::Kind kind, bool https) {
+const char* advice_for(curl::TransferError::Kind kind, bool https) {
   switch (kind) {
-    case curl::Failure::Kind::unknown_host:
+    case curl::TransferError::Kind::unknown_host:
       return "Is the address in --url or ZKP_URL right, and does DNS work?";
-    case curl::Failure::Kind::no_connection:
+    case curl::TransferError::Kind::no_connection:
       return "Is the gateway or `zkp dev` running, and is this its port?";
-    case curl::Failure::Kind::timed_out:
+    case curl::TransferError::Kind::timed_out:
       return "The gateway has not started or is overloaded, or a firewall blocks the connection";
     default:
       return https ? "Does this port expect http://?" : "Does this port expect https://?";
@@ -58,8 +58,8 @@ bool may_use_proxy(const HttpServer& server) {
          std::ranges::any_of(names, [](const char* name) { return std::getenv(name) != nullptr; });
 }
 
-Error error_of(const curl::Failure& failure, const HttpServer& server) {
-  if (failure.kind == curl::Failure::Kind::bad_certificate) {
+Error error_of(const curl::TransferError& failure, const HttpServer& server) {
+  if (failure.kind == curl::TransferError::Kind::bad_certificate) {
     return {ErrorCode::permission_denied,
             fmt::format("the certificate of {} is not accepted: {}. {}", server.url,
                         X509_verify_cert_error_string(failure.verification),
@@ -123,20 +123,20 @@ base::Result<HttpServer> HttpServer::parse(const std::string& text) {
 
 base::Result<HttpResponse> send_request(const HttpServer& server, const HttpRequest& request) {
   const bool sends_files = !request.parts.empty() || !request.bytes.empty();
-  curl::Request sent{.method = request.method,
-                     .url = server.url + request.target,
-                     .headers = headers_of(server, request),
-                     .body = request.bytes.empty() ? request.body : request.bytes,
-                     .parts = request.parts,
-                     .copy = sends_files ? copy_from_file : nullptr,
-                     .expects_continue = true,
-                     .follows_redirects = request.follows_redirects,
-                     .max_answer_bytes = kMaxAnswerBytes,
-                     .sink = request.sink,
-                     .timeout = std::chrono::seconds(request.timeout_s),
-                     .bytes_per_timeout = 1,
-                     .progress = request.progress,
-                     .stop = request.stop};
+  curl::Outgoing sent{.method = request.method,
+                      .url = server.url + request.target,
+                      .headers = headers_of(server, request),
+                      .body = request.bytes.empty() ? request.body : request.bytes,
+                      .parts = request.parts,
+                      .copy = sends_files ? copy_from_file : nullptr,
+                      .expects_continue = true,
+                      .follows_redirects = request.follows_redirects,
+                      .max_answer_bytes = kMaxAnswerBytes,
+                      .sink = request.sink,
+                      .timeout = std::chrono::seconds(request.timeout_s),
+                      .bytes_per_timeout = 1,
+                      .progress = request.progress,
+                      .stop = request.stop};
   if (request.needs_answer) sent.timeout_after_stop = kTimeoutAfterStop;
   ServerFacts facts;
   if (request.facts != nullptr && server.https) {
@@ -146,7 +146,7 @@ base::Result<HttpResponse> send_request(const HttpServer& server, const HttpRequ
   }
   ZKP_TRY(const auto client,
           curl::Client::open({.cas = curl::readable_cas(), .uses_proxy = !server.is_this_machine}));
-  ZKP_TRY(curl::Response response, client->send(sent));
+  ZKP_TRY(curl::Received response, client->send(sent));
   if (response.failure && response.status < 400) return error_of(*response.failure, server);
   facts.clock = response.date;
   if (request.facts != nullptr) *request.facts = facts;

@@ -52,7 +52,7 @@ base::Result<std::string> Bucket::signed_query(const Address& address,
   return sign_link(*credentials, address, key);
 }
 
-std::string Bucket::sign_link(const Credentials& credentials, const Address& address,
+std::string Bucket::sign_link(const AccessKey& credentials, const Address& address,
                               const std::string& key) const {
   return Signer{credentials, options_.region, base::SystemClock().now()}.signed_query(
       {"GET", address.path + '/' + key, {}, {{"host", address.host_header()}}}, kLinkLifetime);
@@ -66,7 +66,7 @@ base::Status Bucket::read(Download wanted, const Sink& sink) {
       taken += piece.size();
       return sink(piece);
     };
-    const auto request = [&](const Credentials& credentials, Refusal& refused) {
+    const auto request = [&](const AccessKey& credentials, Refusal& refused) {
       wanted.signed_query = sign_link(credentials, endpoint().address(), wanted.key);
       return download(*options_.endpoint, wanted, counting, &refused);
     };
@@ -263,7 +263,7 @@ base::Result<Bucket::Answer> Bucket::call(const Call& call) {
 
 base::Result<Bucket::Answer> Bucket::call_once(const Call& call, bool& is_transient) {
   Answer answer;
-  const auto request = [&](const Credentials& credentials, Refusal& refused) -> base::Status {
+  const auto request = [&](const AccessKey& credentials, Refusal& refused) -> base::Status {
     ZKP_TRY(answer, send(call, credentials, refused));
     return {};
   };
@@ -291,7 +291,7 @@ base::Status Bucket::with_credentials(const SignedRequest& request, bool& is_tra
   }
 }
 
-base::Result<Bucket::Answer> Bucket::send(const Call& call, const Credentials& credentials,
+base::Result<Bucket::Answer> Bucket::send(const Call& call, const AccessKey& credentials,
                                           Refusal& refused) {
   Fields headers{{"host", endpoint().address().host_header()}};
   if (!call.body.empty()) add_content_md5(call.body, headers);

@@ -94,7 +94,7 @@ class Bucket {
     unsigned timeout_factor = 1;
   };
   struct Answer {
-    Response response;
+    S3Response response;
     Element xml;
   };
   struct Layout {
@@ -108,12 +108,12 @@ class Bucket {
   [[nodiscard]] std::vector<std::string> keys_in(const Element& page) const;
   base::Result<Answer> call(const Call& call);
   base::Result<Answer> call_once(const Call& call, bool& is_transient);
-  base::Result<Answer> send(const Call& call, const Credentials& credentials, Refusal& refused);
+  base::Result<Answer> send(const Call& call, const AccessKey& credentials, Refusal& refused);
   // with_credentials() calls such a request. If the request sets `refused` to a refusal that new
   // credentials may fix, it is repeated once with new ones.
-  using SignedRequest = std::function<base::Status(const Credentials&, Refusal& refused)>;
+  using SignedRequest = std::function<base::Status(const AccessKey&, Refusal& refused)>;
   base::Status with_credentials(const SignedRequest& request, bool& is_transient);
-  [[nodiscard]] std::string sign_link(const Credentials& credentials, const Address& address,
+  [[nodiscard]] std::string sign_link(const AccessKey& credentials, const Address& address,
                                       const std::string& key) const;
   [[nodiscard]] bool pause_after(unsigned failures) const;
   [[nodiscard]] std::string path_of(const std::string& key) const;

@@ -11,7 +11,7 @@
 
 namespace zkp::io::s3 {
 
-using SharedCredentials = std::shared_ptr<const Credentials>;
+using SharedCredentials = std::shared_ptr<const AccessKey>;
 
 // A `max_wait` that is so long that only the provider's own timeout limits the wait.
 inline constexpr std::chrono::hours kNoWaitLimit{24};

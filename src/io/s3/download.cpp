@@ -96,7 +96,7 @@ base::Status download(Endpoint& endpoint, const Download& wanted, const Sink& si
   if (blocks.is_complete() || !is_plain_name(wanted.key)) {
     return storage_error("the database has a damaged record of an object");
   }
-  ZKP_TRY(const Response response,
+  ZKP_TRY(const S3Response response,
           endpoint.send({.method = "GET",
                          .target = fmt::format("{}/{}?{}", endpoint.address().path, wanted.key,
                                                wanted.signed_query),

@@ -10,9 +10,9 @@
 namespace zkp::io::s3 {
 namespace {
 
-using FailureKind = curl::Failure::Kind;
+using FailureKind = curl::TransferError::Kind;
 
-std::string cause_of(const curl::Failure& failure, std::chrono::duration<double> timeout) {
+std::string cause_of(const curl::TransferError& failure, std::chrono::duration<double> timeout) {
   if (failure.kind == FailureKind::too_long) return "its answer is too long";
   if (failure.kind == FailureKind::timed_out) {
     return fmt::format("it is too slow: no answer, or less than 1 MiB, in {} s", timeout.count());
@@ -45,30 +45,30 @@ base::Result<std::shared_ptr<Endpoint>> Endpoint::open(Options options) {
   return std::shared_ptr<Endpoint>(new Endpoint(std::move(options), std::move(client)));
 }
 
-base::Result<Response> Endpoint::send(const Request& request) {
-  curl::Request sent{.method = request.method,
-                     .url = address().origin() + request.target,
-                     .body = base::as_text(request.body),
-                     .max_answer_bytes = options_.max_answer_bytes,
-                     .timeout = options_.timeout * request.timeout_factor,
-                     .bytes_per_timeout = 1 << 20,
-                     .stop = request.stop};
+base::Result<S3Response> Endpoint::send(const Request& request) {
+  curl::Outgoing sent{.method = request.method,
+                      .url = address().origin() + request.target,
+                      .body = base::as_text(request.body),
+                      .max_answer_bytes = options_.max_answer_bytes,
+                      .timeout = options_.timeout * request.timeout_factor,
+                      .bytes_per_timeout = 1 << 20,
+                      .stop = request.stop};
   for (const auto& [name, value] : request.headers) {
     sent.headers.push_back(fmt::format("{}: {}", name, value));
   }
   if (request.sink) sent.sink = [&](long, base::ByteView piece) { return request.sink(piece); };
-  ZKP_TRY(curl::Response response, client_->send(sent));
+  ZKP_TRY(curl::Received response, client_->send(sent));
   // A refusal counts even if the server has closed the connection too early.
   if (const auto& failure = response.failure;
       failure && (response.status < 300 || failure->kind != FailureKind::other)) {
     return error(cause_of(*failure, sent.timeout));
   }
-  return Response{.status = response.status,
-                  .body = std::move(response.body),
-                  .etag = response.headers["etag"],
-                  .region = response.headers["x-amz-bucket-region"],
-                  .date = response.date,
-                  .content_length = response.content_length};
+  return S3Response{.status = response.status,
+                    .body = std::move(response.body),
+                    .etag = response.headers["etag"],
+                    .region = response.headers["x-amz-bucket-region"],
+                    .date = response.date,
+                    .content_length = response.content_length};
 }
 
 }  // namespace zkp::io::s3

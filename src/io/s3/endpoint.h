@@ -49,7 +49,7 @@ class Endpoint {
     std::stop_token stop = {};
   };
   // Returns a storage_error() if no complete answer arrives, an error of the sink, or `cancelled`.
-  base::Result<Response> send(const Request& request);
+  base::Result<S3Response> send(const Request& request);
 
  private:
   Endpoint(Options options, std::unique_ptr<curl::Client> client)

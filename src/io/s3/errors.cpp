@@ -34,7 +34,7 @@ bool may_be_expiry(long status, std::string_view code) {
   return is_about_token(code) || (status == 400 && code.empty());
 }
 
-std::string explain(const Response& response, const Element& error, base::Time now) {
+std::string explain(const S3Response& response, const Element& error, base::Time now) {
   const std::string code = error.text_of("Code");
   const auto skew = std::chrono::abs(response.date.value_or(now) - now);
   if (code == "RequestTimeTooSkewed" || (response.status == 403 && skew > kNoticedSkew)) {
@@ -75,7 +75,7 @@ bool is_storage_error(const base::Error& error) {
   return error.reason == base::Reason::storage_failed;
 }
 
-std::optional<Refusal> find_refusal(const Response& response, base::Time now) {
+std::optional<Refusal> find_refusal(const S3Response& response, base::Time now) {
   const Element error = parse_xml(response.body).value_or(Element());
   const bool is_success = response.status / 100 == 2;
   if (is_success && error.name != "Error") return std::nullopt;

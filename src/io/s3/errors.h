@@ -16,7 +16,7 @@ base::Error storage_error(std::string_view cause);
 // Returns whether the object storage caused the error, even if it came through gRPC.
 bool is_storage_error(const base::Error& error);
 
-struct Response {
+struct S3Response {
   long status = 0;
   std::string body;
   std::string etag, region;  // The values of the headers ETag and x-amz-bucket-region.
@@ -31,6 +31,6 @@ struct Refusal {
   bool may_be_expiry = false;  // Whether expired temporary credentials may be the cause.
   std::string cause;           // An explanation for people.
 };
-std::optional<Refusal> find_refusal(const Response& response, base::Time now);
+std::optional<Refusal> find_refusal(const S3Response& response, base::Time now);
 
 }  // namespace zkp::io::s3

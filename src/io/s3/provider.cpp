@@ -162,7 +162,7 @@ Endpoint::Options Provider::endpoint_options(Endpoint::Options options) const {
   return options;
 }
 
-base::Result<Session> Provider::fetch(Endpoint& endpoint, const std::stop_token& stop) const {
+base::Result<TemporaryKey> Provider::fetch(Endpoint& endpoint, const std::stop_token& stop) const {
   const auto current_token = read_token(*this);
   if (!current_token.ok()) return endpoint.error(current_token.error().message);
   Endpoint::Request request{.method = "GET", .target = target, .stop = stop};
@@ -181,7 +181,7 @@ base::Result<Session> Provider::fetch(Endpoint& endpoint, const std::stop_token&
     request.headers["content-type"] = "application/x-www-form-urlencoded; charset=utf-8";
     request.body = base::as_bytes(body);
   }
-  ZKP_TRY(const Response response, endpoint.send(request));
+  ZKP_TRY(const S3Response response, endpoint.send(request));
   const auto read = kind == Kind::container ? read_container_answer : read_sts_answer;
   auto session = read(response, base::SystemClock().now());
   if (!session.ok()) return endpoint.error(session.error().message);

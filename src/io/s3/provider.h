@@ -33,7 +33,7 @@ struct Provider {
   [[nodiscard]] Endpoint::Options endpoint_options(Endpoint::Options options) const;
   // Reads the token's file, and sends one request. Errors are a storage_error(), or `cancelled`.
   // REQUIRES: the endpoint was opened with endpoint_options().
-  base::Result<Session> fetch(Endpoint& endpoint, const std::stop_token& stop) const;
+  base::Result<TemporaryKey> fetch(Endpoint& endpoint, const std::stop_token& stop) const;
 
   Kind kind = Kind::web_identity;
   Address address;     // The address has no path.

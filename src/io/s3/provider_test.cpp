@@ -110,7 +110,7 @@ TEST(SessionTest, ReadsTheTimesOfAllProviders) {
 }
 
 TEST(SessionTest, UsesTheProvidersClock) {
-  const Response answer{.status = 200, .body = sts_answer("2026-11-23T12:00:05Z"), .date = kNoon};
+  const S3Response answer{.status = 200, .body = sts_answer("2026-11-23T12:00:05Z"), .date = kNoon};
   EXPECT_EQ(read_sts_answer(answer, kNoon + 300ms)->lifetime, 4700ms);
   EXPECT_EQ(read_sts_answer(answer, kNoon + 10min)->lifetime, 4001ms);
   EXPECT_EQ(read_sts_answer(answer, kNoon - 10min)->lifetime, 4001ms);
@@ -143,7 +143,7 @@ TEST(SessionTest, ErrorsQuoteNoSecret) {
 class ProviderTest : public testing::Test {
  protected:
   // REQUIRES: the variables name server_.
-  static base::Result<Session> fetch(const Provider& provider) {
+  static base::Result<TemporaryKey> fetch(const Provider& provider) {
     return provider.fetch(**Endpoint::open(provider.endpoint_options({})), {});
   }
   [[nodiscard]] Provider sts(const std::string& role = "") const {

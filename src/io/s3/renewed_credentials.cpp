@@ -78,7 +78,7 @@ void RenewedCredentials::run(const std::stop_token& stop) {
 }
 
 // A session that seems expired is used until the next renewal, because a clock may be wrong.
-void RenewedCredentials::take(Session session) {
+void RenewedCredentials::take(TemporaryKey session) {
   base::log_line(failure_ ? base::LogLevel::info : base::LogLevel::debug,
                  fmt::format("The object storage has new credentials for {} s",
                              session.lifetime / std::chrono::seconds(1)));
@@ -87,7 +87,7 @@ void RenewedCredentials::take(Session session) {
   renew_at_ = now + (expired_sessions_ > 0 ? backoff(expired_sessions_)
                                            : std::max(session.lifetime / 2, kMinPause));
   valid_until_ = std::max(now + session.lifetime, renew_at_);
-  credentials_ = std::make_shared<const Credentials>(std::move(session.credentials));
+  credentials_ = std::make_shared<const AccessKey>(std::move(session.credentials));
   failures_ = 0;
   failure_.reset();
 }

@@ -19,7 +19,7 @@ namespace zkp::io::s3 {
 class RenewedCredentials final : public CredentialSource {
  public:
   // REQUIRES: the function returns in a bounded time, and soon after a stop request.
-  using Fetch = std::function<base::Result<Session>(const std::stop_token& stop)>;
+  using Fetch = std::function<base::Result<TemporaryKey>(const std::stop_token& stop)>;
   explicit RenewedCredentials(Fetch fetch) : fetch_(std::move(fetch)) {}
 
   base::Result<SharedCredentials> current(std::chrono::milliseconds max_wait,
@@ -34,7 +34,7 @@ class RenewedCredentials final : public CredentialSource {
 
   void run(const std::stop_token& stop);
   // REQUIRES: mutex_ is held for take(), note_failure() and await_renewal().
-  void take(Session session);
+  void take(TemporaryKey session);
   void note_failure(const base::Error& error, Clock::duration took);
   base::Status await_renewal(std::unique_lock<std::mutex>& lock, std::chrono::milliseconds max_wait,
                              const std::stop_token& stop);

@@ -48,7 +48,7 @@ class RenewalTest : public testing::Test {
     storage_.answer(status, code.empty() ? "" : "<Error><Code>" + code + "</Code></Error>");
   }
 
-  base::Result<Session> fetch(const std::stop_token& stop) {
+  base::Result<TemporaryKey> fetch(const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     ++requests_;
     changed_.notify_all();
@@ -56,8 +56,8 @@ class RenewalTest : public testing::Test {
     const auto lifetime = answers_.front();
     answers_.pop_front();
     if (!lifetime) return storage_error("the provider is down");
-    return Session{*Credentials::make(fmt::format("key{}", requests_), "secret", "token"),
-                   *lifetime};
+    return TemporaryKey{*AccessKey::make(fmt::format("key{}", requests_), "secret", "token"),
+                        *lifetime};
   }
 
   std::mutex mutex_;

@@ -13,7 +13,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     ZKP_ASSERT(s3::Address::parse(address->url())->url() == address->url());
     (void)address->likely_region();
   }
-  (void)s3::Credentials::parse(text);
+  (void)s3::AccessKey::parse(text);
   const auto refusal = s3::find_refusal({.status = 400, .body = text}, {});
   ZKP_ASSERT(refusal && !zkp::base::has_control_characters(refusal->cause));
   return 0;

@@ -16,15 +16,14 @@ using testing::HasSubstr;
 using testing::Not;
 using testing::StartsWith;
 
-Credentials example_credentials(std::string_view token = "") {
-  return Credentials::make("AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY",
-                           token)
+AccessKey example_credentials(std::string_view token = "") {
+  return AccessKey::make("AKIAIOSFODNN7EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", token)
       .value();
 }
 
 // The vectors are the examples in Amazon's reference of the S3 API.
 TEST(SignatureTest, AgreesWithAmazonsExamples) {
-  const Credentials credentials = example_credentials();
+  const AccessKey credentials = example_credentials();
   const Signer signer{credentials, "us-east-1", *base::parse_rfc3339("2013-05-24T00:00:00.000Z")};
   const Fields::value_type host{"host", "examplebucket.s3.amazonaws.com"};
   const auto authorization = [&](Signer::Request request) {
@@ -41,7 +40,7 @@ TEST(SignatureTest, AgreesWithAmazonsExamples) {
 }
 
 TEST(SignatureTest, ASessionTokenIsSigned) {
-  const Credentials credentials = example_credentials("a+b/c=");
+  const AccessKey credentials = example_credentials("a+b/c=");
   const Signer signer{credentials, "us-east-1", {}};
   const Fields headers = signer.signed_headers({"GET", "/", {}, {{"host", "s3"}}}, {});
   EXPECT_EQ(headers.at("x-amz-security-token"), "a+b/c=");
@@ -51,15 +50,15 @@ TEST(SignatureTest, ASessionTokenIsSigned) {
 }
 
 TEST(CredentialsTest, OnlyTheDefaultProfileIsRead) {
-  const auto read = Credentials::parse(
+  const auto read = AccessKey::parse(
       "[default]\r\n# aws_access_key_id = old\r\naws_access_key_id=id\r\n aws_secret_access_key = "
       "a=b \r\n[other]\naws_access_key_id = other\naws_session_token = other");
   EXPECT_EQ(read->key_id, "id");
   EXPECT_EQ(base::as_text(read->secret_key.reveal()), "a=b");
   EXPECT_TRUE(read->session_token.empty());
-  EXPECT_TRUE(Credentials::parse("AWS_ACCESS_KEY_ID=id\nAWS_SECRET_ACCESS_KEY=secret").ok());
-  EXPECT_FALSE(Credentials::parse("aws_access_key_id = id").ok());
-  EXPECT_FALSE(Credentials::make("id", "secret", "token\r\nHost: other").ok());
+  EXPECT_TRUE(AccessKey::parse("AWS_ACCESS_KEY_ID=id\nAWS_SECRET_ACCESS_KEY=secret").ok());
+  EXPECT_FALSE(AccessKey::parse("aws_access_key_id = id").ok());
+  EXPECT_FALSE(AccessKey::make("id", "secret", "token\r\nHost: other").ok());
 }
 
 TEST(AddressTest, BothStylesAreUnderstood) {
@@ -132,7 +131,7 @@ class BucketTest : public testing::Test {
                    .is_style_guessed = is_guess,
                    .region = "us-east-1",
                    .credentials = std::make_shared<GivenCredentials>(
-                       [] { return std::make_shared<Credentials>(example_credentials()); }),
+                       [] { return std::make_shared<AccessKey>(example_credentials()); }),
                    .first_backoff = 0ms});
   }
 

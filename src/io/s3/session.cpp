@@ -23,7 +23,7 @@ base::Error bad_answer(const std::string& cause) { return {base::ErrorCode::unav
 
 // The Date header has only whole seconds. So this machine's clock is used if it agrees with the
 // header, and otherwise the end of the header's second.
-base::Time time_of_provider(const Response& response, base::Time now) {
+base::Time time_of_provider(const S3Response& response, base::Time now) {
   if (!response.date || std::chrono::floor<std::chrono::seconds>(now) == *response.date) return now;
   return *response.date + 999ms;
 }
@@ -34,9 +34,10 @@ base::Result<base::Duration> lifetime_until(const std::string& expiration, base:
   return std::clamp(*end - now, 0ms, kMaxLifetime);
 }
 
-base::Result<Session> make_session(base::Result<Credentials> credentials, base::Duration lifetime) {
+base::Result<TemporaryKey> make_session(base::Result<AccessKey> credentials,
+                                        base::Duration lifetime) {
   if (!credentials.ok()) return bad_answer("its answer has no credentials that can be used");
-  return Session{.credentials = *std::move(credentials), .lifetime = lifetime};
+  return TemporaryKey{.credentials = *std::move(credentials), .lifetime = lifetime};
 }
 
 std::string_view explain_refusal(long status, std::string_view code) {
@@ -74,7 +75,7 @@ const Element* find_element(const Element& root, std::string_view name) {
 
 }  // namespace
 
-base::Result<Session> read_sts_answer(const Response& response, base::Time now) {
+base::Result<TemporaryKey> read_sts_answer(const S3Response& response, base::Time now) {
   const Element root = parse_xml(response.body).value_or(Element());
   const Element* const error = find_element(root, "Error");
   if (response.status != 200 || error != nullptr) {
@@ -89,11 +90,11 @@ base::Result<Session> read_sts_answer(const Response& response, base::Time now) 
   ZKP_TRY(const base::Duration lifetime,
           lifetime_until(field("Expiration"), time_of_provider(response, now)));
   return make_session(
-      Credentials::make(field("AccessKeyId"), field("SecretAccessKey"), field("SessionToken")),
+      AccessKey::make(field("AccessKeyId"), field("SecretAccessKey"), field("SessionToken")),
       lifetime);
 }
 
-base::Result<Session> read_container_answer(const Response& response, base::Time now) {
+base::Result<TemporaryKey> read_container_answer(const S3Response& response, base::Time now) {
   const auto json = base::parse_json(response.body);
   const bool is_object = json.ok() && json->is_object();
   const auto has = [&](const char* name) {
@@ -111,7 +112,7 @@ base::Result<Session> read_container_answer(const Response& response, base::Time
     ZKP_TRY(lifetime, lifetime_until(field("Expiration"), time_of_provider(response, now)));
   }
   return make_session(
-      Credentials::make(field("AccessKeyId"), field("SecretAccessKey"), field("Token")), lifetime);
+      AccessKey::make(field("AccessKeyId"), field("SecretAccessKey"), field("Token")), lifetime);
 }
 
 }  // namespace zkp::io::s3

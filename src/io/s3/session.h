@@ -8,8 +8,8 @@
 // Reads the answers of the providers of temporary credentials. The functions are pure.
 namespace zkp::io::s3 {
 
-struct Session {
-  Credentials credentials;
+struct TemporaryKey {
+  AccessKey credentials;
   // The time from the answer to the expiration, by the provider's clock if the answer has a date.
   // It is between zero and 12 hours.
   base::Duration lifetime;
@@ -17,7 +17,7 @@ struct Session {
 
 // These read the answer of a Security Token Service (STS) and of a container's agent. `now` is this
 // machine's time. An error's message quotes only the answer's status and error code.
-base::Result<Session> read_sts_answer(const Response& response, base::Time now);
-base::Result<Session> read_container_answer(const Response& response, base::Time now);
+base::Result<TemporaryKey> read_sts_answer(const S3Response& response, base::Time now);
+base::Result<TemporaryKey> read_container_answer(const S3Response& response, base::Time now);
 
 }  // namespace zkp::io::s3

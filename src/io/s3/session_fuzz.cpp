@@ -17,7 +17,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         ZKP_ASSERT(message.size() < 120 && !base::has_control_characters(message));
         continue;
       }
-      const s3::Credentials& credentials = session->credentials;
+      const s3::AccessKey& credentials = session->credentials;
       ZKP_ASSERT(status == 200 && session->lifetime >= 0h && session->lifetime <= 12h);
       ZKP_ASSERT(!credentials.key_id.empty() && !credentials.secret_key.empty());
       ZKP_ASSERT(!base::has_control_characters(

@@ -64,20 +64,20 @@ std::string signature_of(const Signer& signer, const Signer::Request& request,
 
 }  // namespace
 
-base::Result<Credentials> Credentials::make(std::string_view key_id, std::string_view secret_key,
-                                            std::string_view session_token) {
+base::Result<AccessKey> AccessKey::make(std::string_view key_id, std::string_view secret_key,
+                                        std::string_view session_token) {
   const auto is_visible = [](unsigned char letter) { return std::isgraph(letter) != 0; };
   if (key_id.empty() || secret_key.empty() || !std::ranges::all_of(key_id, is_visible) ||
       !std::ranges::all_of(session_token, is_visible)) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "want an access key's id and its secret, without spaces or line breaks"};
   }
-  return Credentials{.key_id = std::string(key_id),
-                     .secret_key = base::SecretBytes::copy_of(base::as_bytes(secret_key)),
-                     .session_token = base::SecretBytes::copy_of(base::as_bytes(session_token))};
+  return AccessKey{.key_id = std::string(key_id),
+                   .secret_key = base::SecretBytes::copy_of(base::as_bytes(secret_key)),
+                   .session_token = base::SecretBytes::copy_of(base::as_bytes(session_token))};
 }
 
-base::Result<Credentials> Credentials::parse(std::string_view file) {
+base::Result<AccessKey> AccessKey::parse(std::string_view file) {
   std::map<std::string, std::string_view> values;
   bool is_default = true;
   for (std::string_view line : base::split(file, '\n')) {

@@ -12,16 +12,16 @@
 // Signs S3 requests with AWS Signature Version 4. The functions are pure.
 namespace zkp::io::s3 {
 
-struct Credentials {
+struct AccessKey {
   std::string key_id;
   base::SecretBytes secret_key;
   base::SecretBytes session_token;  // The token may be empty.
 
   // Returns `invalid_argument` if a key is missing, or if a value would break a header.
-  static base::Result<Credentials> make(std::string_view key_id, std::string_view secret_key,
-                                        std::string_view session_token);
+  static base::Result<AccessKey> make(std::string_view key_id, std::string_view secret_key,
+                                      std::string_view session_token);
   // Parses the profile `default` of a file like ~/.aws/credentials, or the lines before a profile.
-  static base::Result<Credentials> parse(std::string_view file);
+  static base::Result<AccessKey> parse(std::string_view file);
 };
 
 // Query parameters, or headers with lower-case names. They are not escaped.
@@ -31,7 +31,7 @@ using Fields = std::map<std::string, std::string>;
 std::string query_text(const Fields& query);
 
 struct Signer {
-  const Credentials& credentials;
+  const AccessKey& credentials;
   std::string_view region;
   base::Time now;
 

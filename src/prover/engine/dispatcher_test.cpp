@@ -16,7 +16,7 @@ class DispatchedProofs : public testing::Test {
     key_ = load_key(zkey_).value();
   }
   // With the same random numbers each time.
-  base::Result<statement::Proof> prove_with(math::LocalExecutors* local) {
+  base::Result<statement::JsonProof> prove_with(math::LocalExecutors* local) {
     base::SeededRandom random(1);
     progress_ = 0;
     Job job{kernels_, random, {}, [this](double fraction, const char*) {
@@ -34,7 +34,7 @@ class DispatchedProofs : public testing::Test {
     }
   }
   void expect_same_proof() {
-    const statement::Proof alone = prove_with(nullptr).value();
+    const statement::JsonProof alone = prove_with(nullptr).value();
     const std::size_t sent = local_.sent_bytes;
     const auto together = prove_with(&local_);
     ASSERT_TRUE(together.ok()) << together.error().message;

@@ -62,7 +62,7 @@ class PreparedKeys : public testing::Test {
   static circom::Witness witness_of(std::string_view inputs) {
     return program().calculate(*circom::witness::read_inputs_json(inputs), {}).value();
   }
-  base::Result<statement::Proof> prove_with(const CircomProgram& given_program) {
+  base::Result<statement::JsonProof> prove_with(const CircomProgram& given_program) {
     return full_prove(*key_, given_program,
                       *circom::witness::read_inputs_json(R"({"x": 6, "y": 7})"), job_);
   }

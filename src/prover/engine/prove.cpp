@@ -30,10 +30,10 @@ std::string words_for_length(const systems::LoadedKey& key, std::size_t values) 
                      values);
 }
 
-Result<statement::Proof> calculate_and_prove(const AwaitKey& await_key,
-                                             const WitnessProgram& program,
-                                             const circom::Inputs& inputs, const Job& job,
-                                             bool prefers_uniform_steps) {
+Result<statement::JsonProof> calculate_and_prove(const AwaitKey& await_key,
+                                                 const WitnessProgram& program,
+                                                 const circom::Inputs& inputs, const Job& job,
+                                                 bool prefers_uniform_steps) {
   const bool is_uniform = job.timing == Timing::uniform;
   const bool may_use_steps = is_uniform || program.mode() == WitnessProgram::Mode::unrolled;
   ZKP_TRY(const circom::Witness witness,
@@ -111,15 +111,16 @@ Result<circom::Witness> calculate_witness(const WitnessProgram& program,
   return calculate(program, inputs, job, {});
 }
 
-Result<statement::Proof> prove(const systems::LoadedKey& key, const circom::Witness& witness,
-                               const Job& job) {
+Result<statement::JsonProof> prove(const systems::LoadedKey& key, const circom::Witness& witness,
+                                   const Job& job) {
   ZKP_CHECK(job.enter(Stage::proof));
   ZKP_CHECK(check_size(key, witness));
   return math::parallel::run_on(job.threads, [&] { return key.prove(witness, job); });
 }
 
-Result<statement::Proof> full_prove(const systems::LoadedKey& key, const WitnessProgram& program,
-                                    const circom::Inputs& inputs, const Job& job) {
+Result<statement::JsonProof> full_prove(const systems::LoadedKey& key,
+                                        const WitnessProgram& program, const circom::Inputs& inputs,
+                                        const Job& job) {
   // The sizes are compared first, because a wrong program may allocate a huge witness.
   ZKP_CHECK(check_one_circuit(key, program));
   Job with_timing = job;
@@ -131,12 +132,12 @@ Result<statement::Proof> full_prove(const systems::LoadedKey& key, const Witness
                              inputs, with_timing, prefers_uniform_steps);
 }
 
-Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
-                                    const circom::Inputs& inputs, const Job& job) {
+Result<statement::JsonProof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
+                                        const circom::Inputs& inputs, const Job& job) {
   return calculate_and_prove(await_key, program, inputs, job, false);
 }
 
-Result<statement::Proof> for_caller_with_inputs(Result<statement::Proof> proof) {
+Result<statement::JsonProof> for_caller_with_inputs(Result<statement::JsonProof> proof) {
   if (proof.ok() || proof.error().subject != base::Subject::wtns) return proof;
   Error error = std::move(proof).error();
   error.subject = base::Subject::inputs;

@@ -34,23 +34,24 @@ base::Result<circom::Witness> calculate_witness(const WitnessProgram& program,
                                                 const circom::Inputs& inputs, const Job& job);
 
 // Makes a verified proof. Fails like LoadedKey::prove() and check_size().
-base::Result<statement::Proof> prove(const systems::LoadedKey& key, const circom::Witness& witness,
-                                     const Job& job);
+base::Result<statement::JsonProof> prove(const systems::LoadedKey& key,
+                                         const circom::Witness& witness, const Job& job);
 
 // Calculates the witness and proves it. Fails like both steps, or like check_one_circuit(). So the
 // subject is `inputs` if the program refuses them, and `wtns` if the key refuses the witness.
-base::Result<statement::Proof> full_prove(const systems::LoadedKey& key,
-                                          const WitnessProgram& program,
-                                          const circom::Inputs& inputs, const Job& job);
+base::Result<statement::JsonProof> full_prove(const systems::LoadedKey& key,
+                                              const WitnessProgram& program,
+                                              const circom::Inputs& inputs, const Job& job);
 // Does the same with a key that is still loading. It calls `await_key` once it has the witness,
 // so the job must have the timing of a uniform cache.
 using AwaitKey = std::function<base::Result<const systems::LoadedKey*>()>;
-base::Result<statement::Proof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
-                                          const circom::Inputs& inputs, const Job& job);
+base::Result<statement::JsonProof> full_prove(const AwaitKey& await_key,
+                                              const WitnessProgram& program,
+                                              const circom::Inputs& inputs, const Job& job);
 
 // Commands and libraries name only the files that their caller gave. This makes an error of
 // full_prove() about the witness one about the inputs.
-base::Result<statement::Proof> for_caller_with_inputs(base::Result<statement::Proof> proof);
+base::Result<statement::JsonProof> for_caller_with_inputs(base::Result<statement::JsonProof> proof);
 
 // Returns an operator's answer to a secret share in private proving. It cannot be verified here.
 base::Result<base::SecretBytes> prove_share(const systems::LoadedKey& key, base::ByteView share,

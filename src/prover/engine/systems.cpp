@@ -142,7 +142,7 @@ base::Status check_curve(const WitnessProgram& program, const Curve& wanted) {
                   math::mixed_curves_message(program.curve().title(), wanted.title()));
 }
 
-base::Result<systems::Flaws> find_flaws(const systems::Evidence& evidence) {
+base::Result<systems::Flaws> find_flaws(const systems::KeyEvidence& evidence) {
   if (!evidence.zkey.empty()) return system_of_key(evidence.zkey).find_flaws(evidence);
   const auto key = base::parse_json(evidence.verification_key_json);
   const Curve& curve = key.ok() ? curve_of_document(key) : curve_of_file(evidence.ptau);

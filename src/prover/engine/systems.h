@@ -38,7 +38,7 @@ base::Status check_curve(const WitnessProgram& program, const Curve& wanted);
 
 // Finds the flaws of a key or of powers of tau. Every command, library and service calls this
 // function, so that they all agree. Fails like ProofSystem::find_flaws().
-base::Result<systems::Flaws> find_flaws(const systems::Evidence& evidence);
+base::Result<systems::Flaws> find_flaws(const systems::KeyEvidence& evidence);
 
 inline constexpr const char* kForgeableMark = "anyone_can_forge_proofs";
 // Returns a verification key for a user's hands. If its .zkey has a public flaw that the JSON would

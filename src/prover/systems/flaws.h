@@ -51,7 +51,7 @@ const char* name_of(Flaw::Kind kind);
 using HashBeacon = std::array<std::uint8_t, 32> (*)(base::ByteView value, std::uint32_t times);
 
 // What is known of a key. Each part may be empty, and more parts can show more flaws.
-struct Evidence {
+struct KeyEvidence {
   base::ByteView zkey = {};
   // The verification key and a Groth16 key's contributions (section 10) can replace the .zkey.
   std::string_view verification_key_json = {};

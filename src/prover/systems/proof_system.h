@@ -63,8 +63,8 @@ class LoadedKey {
   //   failed_precondition, unsatisfied, wtns  the witness does not satisfy the circuit
   //   data_loss, malformed, zkey              the bytes of the key have changed
   //   cancelled                               job.stop was requested
-  virtual base::Result<statement::Proof> prove(const circom::Witness& witness,
-                                               const Job& job) const = 0;
+  virtual base::Result<statement::JsonProof> prove(const circom::Witness& witness,
+                                                   const Job& job) const = 0;
 
   // Returns an operator's answer to a secret share in private proving. It cannot be verified here.
   virtual base::Result<base::SecretBytes> prove_share(base::ByteView /*share*/,
@@ -137,7 +137,7 @@ class ProofSystem {
   // JavaScript client passes such an excerpt, because a key may not fit into its memory.
   virtual base::Result<std::string> verification_key_json_from_excerpt(base::ByteView) const = 0;
   // Finds the flaws that make a key unsafe. It reads only a few pages of each file.
-  virtual base::Result<Flaws> find_flaws(const Evidence& evidence) const = 0;
+  virtual base::Result<Flaws> find_flaws(const KeyEvidence& evidence) const = 0;
 
   // Reads a verification key in any notation, and returns it as snarkjs exports it.
   virtual base::Result<std::string> normalize_verification_key(std::string_view json) const = 0;
@@ -146,7 +146,7 @@ class ProofSystem {
   // Checks without a key that a proof is well-formed, and that its points are in their groups.
   virtual base::Status check_proof_points(std::string_view proof_json) const = 0;
   // Returns the arguments for the contract of tools/solidity/contract.h.
-  virtual base::Result<std::string> solidity_calldata(const statement::Proof& proof) const = 0;
+  virtual base::Result<std::string> solidity_calldata(const statement::JsonProof& proof) const = 0;
 
   // Returns the client's side of private proving, or null if the system has none.
   [[nodiscard]] virtual const PrivateProving* private_proving() const { return nullptr; }

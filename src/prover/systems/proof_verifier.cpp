@@ -4,7 +4,7 @@
 
 namespace zkp::prover::systems {
 
-base::Result<statement::Proof> ProofVerifier::verify(const statement::Proof& texts) const {
+base::Result<statement::JsonProof> ProofVerifier::verify(const statement::JsonProof& texts) const {
   constexpr std::size_t kMaxProofBytes = 16 << 10;
   constexpr std::size_t kMaxSignalBytes = 96;  // A signal has 77 digits, and punctuation.
   const auto max_signals = std::max<std::size_t>(statement::kMaxPublicSignals, public_count());

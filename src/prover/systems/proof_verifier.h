@@ -39,14 +39,14 @@ class ProofVerifier : public Verifier {
     ProofVerdict verdict;
     // The valid proof as snarkjs writes it, or else the error: invalid_argument if a text is
     // malformed, and failed_precondition if the proof is invalid.
-    base::Result<statement::Proof> result;
+    base::Result<statement::JsonProof> result;
   };
 
   [[nodiscard]] virtual std::size_t public_count() const = 0;
   // Verifies texts of any size. It reads the proof first, and then the public signals.
-  [[nodiscard]] virtual Outcome check(const statement::Proof& texts) const = 0;
+  [[nodiscard]] virtual Outcome check(const statement::JsonProof& texts) const = 0;
   // Refuses texts that are too large, calls check(), and adds JSON pointers to its errors.
-  base::Result<statement::Proof> verify(const statement::Proof& texts) const final;
+  base::Result<statement::JsonProof> verify(const statement::JsonProof& texts) const final;
 
  protected:
   // Returns the outcome for a well-formed proof that is invalid for the given reason.

@@ -17,7 +17,7 @@ class ProofInProgress {
   // Runs the next step. The last step returns the proof, and the others return nullopt. Fails like
   // LoadedKey::prove(). After an error, the runner must drop its MSMs.
   // REQUIRES: The runner has finished the MSMs of the previous step.
-  virtual base::Result<std::optional<statement::Proof>> resume() = 0;
+  virtual base::Result<std::optional<statement::JsonProof>> resume() = 0;
 };
 
 // The base class of every proof system's LoadedKey.
@@ -28,7 +28,8 @@ class StepwiseKey : public LoadedKey {
                                                        const Job& job,
                                                        math::MsmRunner& msms) const = 0;
 
-  base::Result<statement::Proof> prove(const circom::Witness& witness, const Job& job) const final {
+  base::Result<statement::JsonProof> prove(const circom::Witness& witness,
+                                           const Job& job) const final {
     math::ThreadMsmRunner msms(job);
     const std::unique_ptr<ProofInProgress> steps = begin_proof(witness, job, msms);
     while (true) {

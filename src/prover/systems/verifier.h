@@ -14,7 +14,7 @@ class Verifier {
   // Proofs that several threads pass at the same time may be verified as one batch. The errors are:
   //   invalid_argument     The JSON is malformed. Pointers begin with /proof or /public_signals.
   //   failed_precondition  The proof is invalid, and the message says why.
-  virtual base::Result<statement::Proof> verify(const statement::Proof& proof) const = 0;
+  virtual base::Result<statement::JsonProof> verify(const statement::JsonProof& proof) const = 0;
 };
 
 }  // namespace zkp::prover::systems

@@ -14,7 +14,7 @@
 // The input and the result of `zkp audit`.
 namespace zkp::prover::tools::audit {
 
-struct File {
+struct AuditedFile {
   std::string name;
   base::ByteView bytes;
 
@@ -26,12 +26,12 @@ struct File {
 };
 
 // The files to audit, each of which is optional. All keys should be the same key.
-struct Files {
-  std::vector<File> zkeys, verification_keys, contracts;
-  std::optional<File> r1cs, ptau, sym, wasm;
+struct AuditedFiles {
+  std::vector<AuditedFile> zkeys, verification_keys, contracts;
+  std::optional<AuditedFile> r1cs, ptau, sym, wasm;
 };
 
-struct Options {
+struct AuditOptions {
   bool trusts_powers = false;       // If true, the ceremony of the .ptau is not verified.
   bool is_strict = false;           // If true, what could not be checked gets a warning.
   bool has_audited_powers = false;  // If true, the .ptau only serves to check the keys.
@@ -58,10 +58,10 @@ struct Report {
   // The SHA-256 in hexadecimal of each file that the verdict is about, by its name.
   std::map<std::string, std::string> hashes = {};
 
-  void error(std::string kind, const File& file, std::string text) {
+  void error(std::string kind, const AuditedFile& file, std::string text) {
     findings.push_back({Severity::error, std::move(kind), file.name, std::move(text)});
   }
-  void warning(std::string kind, const File& file, std::string text) {
+  void warning(std::string kind, const AuditedFile& file, std::string text) {
     findings.push_back({Severity::warning, std::move(kind), file.name, std::move(text)});
   }
   // Records a check that would have been possible with a further file.

@@ -34,8 +34,8 @@ class CurveTools {
   [[nodiscard]] virtual const KeySetup& key_setup(const systems::ProofSystem& system) const = 0;
 
   // Checks whether the files of a circuit are safe to ship. See audit::audit().
-  virtual base::Result<audit::Report> audit(const audit::Files& files, audit::Options options,
-                                            const Job& job) const = 0;
+  virtual base::Result<audit::Report> audit(const audit::AuditedFiles& files,
+                                            audit::AuditOptions options, const Job& job) const = 0;
   virtual base::Result<std::string> find_unused_outputs(base::ByteView mapped_r1cs) const = 0;
 
   // These are the functions of the same names in systems/groth16/formats.

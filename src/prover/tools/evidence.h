@@ -6,7 +6,7 @@
 namespace zkp::prover::tools {
 
 // Lets the search for flaws calculate the secrets of beacons.
-inline systems::Evidence with_beacons(systems::Evidence evidence) {
+inline systems::KeyEvidence with_beacons(systems::KeyEvidence evidence) {
   evidence.hash_beacon = [](base::ByteView value, std::uint32_t times) {
     return base::repeated_sha256(value, times);
   };
@@ -14,7 +14,7 @@ inline systems::Evidence with_beacons(systems::Evidence evidence) {
 }
 
 // Asks for the search that each command makes before it calls a key or a ceremony good.
-inline systems::Evidence for_verdict(systems::Evidence evidence) {
+inline systems::KeyEvidence for_verdict(systems::KeyEvidence evidence) {
   evidence.is_for_verdict = true;
   return with_beacons(evidence);
 }

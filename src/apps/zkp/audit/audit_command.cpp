@@ -33,7 +33,7 @@ base::Error wrong_file(const std::string& path, const std::string& message) {
 // A long comment can hide a contract's pragma. JSON after a comment or a code fence goes to its
 // reader, which says what to remove.
 Kind kind_of_unknown_text(std::string_view text) {
-  const solidity::Tokens tokens(text.substr(0, solidity::kMaxContractBytes));
+  const solidity::SourceTokens tokens(text.substr(0, solidity::kMaxContractBytes));
   if (!tokens
            .find_all_of({"pragma solidity", "contract @ {", "contract @ is @ {",
                          "contract @ is @ ,", "library @ {"})
@@ -54,7 +54,7 @@ base::Result<Kind> kind_to_audit(const std::string& path) {
 }
 
 // The readers of keys would advise another order of the files, which makes no difference here.
-base::Status refuse_proof_or_list(const audit::File& file) {
+base::Status refuse_proof_or_list(const audit::AuditedFile& file) {
   using prover::circom::JsonKind;
   const auto document = base::parse_json(base::as_text(file.bytes));
   if (!document.ok()) return {};
@@ -67,8 +67,8 @@ base::Status refuse_proof_or_list(const audit::File& file) {
       .with(base::Reason::wrong_file, base::Subject::verification_key);
 }
 
-base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
-  const auto only = [&](std::optional<audit::File>& place) -> base::Status {
+base::Status add_file(audit::AuditedFile file, Kind kind, audit::AuditedFiles& files) {
+  const auto only = [&](std::optional<audit::AuditedFile>& place) -> base::Status {
     if (place) {
       return wrong_file(file.name, fmt::format("{} is {} too: give the files of one circuit",
                                                place->name, files::describe(kind)));
@@ -97,7 +97,7 @@ base::Status add_file(audit::File file, Kind kind, audit::Files& files) {
 }
 
 // Returns the curve of the first key. Files of another curve then fail when they are read.
-const prover::engine::Curve& curve_to_audit(const audit::Files& files) {
+const prover::engine::Curve& curve_to_audit(const audit::AuditedFiles& files) {
   namespace engine = prover::engine;
   if (!files.zkeys.empty()) return engine::curve_of_file(files.zkeys.front().bytes);
   if (!files.verification_keys.empty()) {
@@ -106,10 +106,10 @@ const prover::engine::Curve& curve_to_audit(const audit::Files& files) {
   if (!files.contracts.empty() &&
       files.contracts.front().bytes.size() <= solidity::kMaxContractBytes) {
     const auto key =
-        key_in_contract(solidity::Tokens(base::as_text(files.contracts.front().bytes)));
+        key_in_contract(solidity::SourceTokens(base::as_text(files.contracts.front().bytes)));
     if (key.ok()) return engine::curve_of_json(*key);
   }
-  const std::optional<audit::File>& other = files.r1cs ? files.r1cs : files.ptau;
+  const std::optional<audit::AuditedFile>& other = files.r1cs ? files.r1cs : files.ptau;
   return other ? engine::curve_of_file(other->bytes) : engine::default_curve();
 }
 
@@ -118,7 +118,7 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
   std::vector<UserFile> opened;
   std::deque<std::string> converted;
   std::vector<std::string> of_other_provers;
-  audit::Files files;
+  audit::AuditedFiles files;
   std::set<std::filesystem::path> seen;
   for (const std::string& path : arguments.paths) {
     if (!seen.insert(std::filesystem::path(path).lexically_normal()).second) continue;

@@ -71,7 +71,7 @@ std::pair<std::string, std::string> name_and_path(const std::string& argument) {
   return {name.substr(0, name.rfind(".r1cs")), argument};
 }
 
-base::Status create_ceremony(const ceremony::Plan& plan, const InitArguments& arguments,
+base::Status create_ceremony(const ceremony::CeremonyPlan& plan, const InitArguments& arguments,
                              const cli::Environment& environment) {
   ZKP_CHECK(ceremony::check_plan(plan, arguments.folder));
   cli::ProgressLine progress("init");
@@ -126,10 +126,10 @@ base::Status init(const InitArguments& arguments, const cli::Environment& enviro
         "--power");
   }
   ZKP_TRY(const auto ptau, UserFile::open(arguments.ptau, Kind::ptau));
-  ceremony::Plan plan{.title = title,
-                      .description = arguments.description,
-                      .curve = tools_of_file(ptau.bytes()).curve(),
-                      .ptau = {{arguments.ptau, ptau.bytes()}}};
+  ceremony::CeremonyPlan plan{.title = title,
+                              .description = arguments.description,
+                              .curve = tools_of_file(ptau.bytes()).curve(),
+                              .ptau = {{arguments.ptau, ptau.bytes()}}};
   std::deque<R1csFile> files;
   for (const std::string& argument : arguments.circuits) {
     const auto [name, path] = name_and_path(argument);
@@ -259,7 +259,8 @@ base::Status serve(const ServeArguments& arguments, const cli::Environment& envi
                "or run docs/site/add-prover in the sources"});
   }
   const prover::Job job{environment.kernels, environment.random, environment.stop};
-  ZKP_TRY(const auto server, ceremony::server::Server::start(std::move(folder), options, job));
+  ZKP_TRY(const auto server,
+          ceremony::server::CeremonyServer::start(std::move(folder), options, job));
   fmt::print("zkp ceremony: the record is at {}\n", server->url());
   if (!is_open) {
     fmt::print("zkp ceremony: it accepts no more contributions\n");

@@ -27,7 +27,7 @@ namespace participant {
 namespace {
 
 // The address of a ceremony, or its folder.
-struct Place {
+struct CeremonyPlace {
   std::string text;
   std::vector<std::string> headers;
 
@@ -58,9 +58,9 @@ struct Place {
 // Keeps the files open that a user has brought.
 class OwnFiles {
  public:
-  base::Result<std::vector<prover::tools::audit::File>> open(const std::vector<std::string>& paths,
-                                                             Kind kind) {
-    std::vector<prover::tools::audit::File> files;
+  base::Result<std::vector<prover::tools::audit::AuditedFile>> open(
+      const std::vector<std::string>& paths, Kind kind) {
+    std::vector<prover::tools::audit::AuditedFile> files;
     for (const std::string& path : paths) {
       ZKP_TRY(auto file, UserFile::open(path, kind));
       files.push_back({path, opened_.emplace_back(std::move(file)).bytes()});
@@ -74,11 +74,11 @@ class OwnFiles {
 
 // The argument is a file, or the hash of a contribution.
 base::Result<ceremony::Evidence::NamedReceipt> read_receipt(const std::string& argument) {
-  if (auto hash = ceremony::Receipt::parse(argument); hash.ok() && !base::status_of(argument)) {
+  if (auto hash = ceremony::TurnReceipt::parse(argument); hash.ok() && !base::status_of(argument)) {
     return ceremony::Evidence::NamedReceipt{"the hash that you gave", *std::move(hash)};
   }
   ZKP_TRY(const auto file, UserFile::open(argument, Kind::json));
-  ZKP_TRY(auto receipt, about_file(argument, ceremony::Receipt::parse(file.text())));
+  ZKP_TRY(auto receipt, about_file(argument, ceremony::TurnReceipt::parse(file.text())));
   return ceremony::Evidence::NamedReceipt{argument, std::move(receipt)};
 }
 
@@ -87,14 +87,14 @@ void declare_circuits(CLI::App& command, std::vector<std::string>& circuits) {
                      "Circuits that you have compiled, which the ceremony must be for");
 }
 
-struct VerifyArguments {
-  Place place;
+struct EvidenceArguments {
+  CeremonyPlace place;
   std::vector<std::string> receipts, circuits, keys;
   std::string ptau, beacon;
   bool trusts_powers = false, is_strict = false;
 };
 
-base::Result<prover::tools::audit::Report> verify(const VerifyArguments& arguments,
+base::Result<prover::tools::audit::Report> verify(const EvidenceArguments& arguments,
                                                   const cli::Environment& environment) {
   OwnFiles own;
   ceremony::Evidence evidence{.trusts_powers = arguments.trusts_powers};
@@ -119,7 +119,7 @@ base::Result<prover::tools::audit::Report> verify(const VerifyArguments& argumen
 }
 
 struct ContributeArguments {
-  Place place;
+  CeremonyPlace place;
   std::string name, entropy, receipt;
   std::vector<std::string> circuits;
   bool verifies = false, allows_http = false;
@@ -147,7 +147,8 @@ base::Result<bool> check_ceremony(const ceremony::contributor::RemoteCeremony& r
   return known.size() == status.beginning().circuits.size();
 }
 
-void print_outcome(const ceremony::Receipt& receipt, const std::string& path, bool knows_circuits) {
+void print_outcome(const ceremony::TurnReceipt& receipt, const std::string& path,
+                   bool knows_circuits) {
   for (const ceremony::Entry& entry : receipt.entries) {
     const auto* const contribution = entry.as<ceremony::Contribution>();
     if (contribution != nullptr)
@@ -260,7 +261,7 @@ base::Status contribute(const ContributeArguments& arguments, const cli::Environ
 }
 
 struct StatusArguments {
-  Place place;
+  CeremonyPlace place;
   cli::AnswerFormat format;
 };
 
@@ -368,12 +369,12 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
         arguments.place.declare_headers(command);
       },
       contribute);
-  cli::add_command<VerifyArguments>(
+  cli::add_command<EvidenceArguments>(
       ceremony, chosen, "verify",
       "Verify a ceremony without trusting its coordinator; exit status 0 if its results are safe, "
       "1 "
       "if it has faults or that is not established, and 2 if it cannot be read",
-      [](CLI::App& command, VerifyArguments& arguments) {
+      [](CLI::App& command, EvidenceArguments& arguments) {
         arguments.place.declare(command);
         command.add_option(
             "--receipt", arguments.receipts,
@@ -392,7 +393,7 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
                          "Also fail because of a warning, such as an unannounced beacon");
         cli::add_report_option(command);
       },
-      [&chosen](const VerifyArguments& arguments, const cli::Environment& environment) {
+      [&chosen](const EvidenceArguments& arguments, const cli::Environment& environment) {
         return give_verdict(verify(arguments, environment), arguments.is_strict, chosen);
       });
 }

@@ -149,13 +149,13 @@ void add_days(CLI::App& command, int& days) {
       ->capture_default_str();
 }
 
-struct InitArguments {
+struct AuthorityArguments {
   std::string folder;
   int coordinators = 3, workers = 2, gateways = 1;
   int days = kDays;
 };
 
-void declare_init(CLI::App& command, InitArguments& arguments) {
+void declare_init(CLI::App& command, AuthorityArguments& arguments) {
   command.footer(
       "Makes a CA and a folder for each node: coordinator-1, worker-1, gateway-1 and so on, and\n"
       "`operator` for `zkp cluster` and `zkp worker`. Copy a node's folder to its machine, and\n"
@@ -177,7 +177,8 @@ void declare_init(CLI::App& command, InitArguments& arguments) {
   add_days(command, arguments.days);
 }
 
-base::Status init_cluster(const InitArguments& arguments, const cli::Environment& /*environment*/) {
+base::Status init_cluster(const AuthorityArguments& arguments,
+                          const cli::Environment& /*environment*/) {
   const path cluster = arguments.folder;
   ZKP_TRY(const Authority authority, Authority::create(cluster));
   Shown shown;
@@ -264,9 +265,9 @@ base::Status show_certificates(const ShowArguments& arguments,
 
 void add_certs_commands(CLI::App& app, cli::Chosen& chosen) {
   CLI::App* group = cli::add_command_group(app, "certs", "The certificates of a cluster");
-  cli::add_command<InitArguments>(*group, chosen, "init",
-                                  "Make a CA and the certificates of a cluster", declare_init,
-                                  init_cluster);
+  cli::add_command<AuthorityArguments>(*group, chosen, "init",
+                                       "Make a CA and the certificates of a cluster", declare_init,
+                                       init_cluster);
   cli::add_command<IssueArguments>(
       *group, chosen, "issue", "Make the certificate of one more node or operator",
       [](CLI::App& command, IssueArguments& arguments) {

@@ -54,7 +54,7 @@ base::Status print_entry(const EntryOptions& options, const cli::Environment& /*
   return {};
 }
 
-struct CheckOptions {
+struct CanaryArguments {
   std::string operators_file, circuit, zkey, folder = ".";
   int timeout_s = 600;
 };
@@ -80,7 +80,7 @@ base::Status report_canary(const std::string& name, const cluster::client::Canar
   return {};
 }
 
-base::Status check_operators(const CheckOptions& options, const cli::Environment& environment) {
+base::Status check_operators(const CanaryArguments& options, const cli::Environment& environment) {
   ZKP_TRY(const cluster::client::Operators operators,
           cluster::client::read_operators(options.operators_file, options.circuit));
   ZKP_TRY(const cluster::client::KnownKey key,
@@ -99,7 +99,7 @@ base::Status check_operators(const CheckOptions& options, const cli::Environment
                fmt::format("{} of {} operators answered right", right, canaries.size())};
 }
 
-void declare_check(CLI::App& command, CheckOptions& options) {
+void declare_check(CLI::App& command, CanaryArguments& options) {
   command.footer(
       "Sends each operator a random vector, which looks like a share of a witness, and computes\n"
       "the right answer here. Operators cannot distinguish this from a private proof. If an "
@@ -129,9 +129,9 @@ void add_operator_commands(CLI::App& app, cli::Chosen& chosen) {
                            "Folder of `zkp certs init`, or of a gateway in it");
         command.add_option("--name", options.name, "Name of the operator");
         command.add_option("--url", options.url, "Where clients reach the network's API");
-        cli::add_command<CheckOptions>(command, chosen, "check",
-                                       "Find operators that answer wrongly, and get evidence",
-                                       declare_check, check_operators);
+        cli::add_command<CanaryArguments>(command, chosen, "check",
+                                          "Find operators that answer wrongly, and get evidence",
+                                          declare_check, check_operators);
       },
       print_entry);
 }

@@ -10,7 +10,7 @@
 namespace zkp::apps {
 namespace {
 
-struct WebhookOptions {
+struct WebhookArguments {
   cluster::client::ApiOptions api;
   cli::AnswerFormat format;
   std::string id, receiver, circuit;
@@ -18,7 +18,7 @@ struct WebhookOptions {
 };
 
 // Sends a request whose target is relative to /api/v1/webhooks, and prints the answer.
-base::Status call_webhooks(const WebhookOptions& options, const cli::Environment& environment,
+base::Status call_webhooks(const WebhookArguments& options, const cli::Environment& environment,
                            cluster::client::ApiClient::Request request, cli::Describe* describe) {
   ZKP_TRY(const cluster::client::ApiClient api, cluster::client::ApiClient::open(options.api));
   request.target.insert(0, "/api/v1/webhooks");
@@ -32,7 +32,7 @@ base::Status call_webhooks(const WebhookOptions& options, const cli::Environment
   return {};
 }
 
-base::Status add_webhook(const WebhookOptions& options, const cli::Environment& environment) {
+base::Status add_webhook(const WebhookArguments& options, const cli::Environment& environment) {
   ZKP_TRY(const cluster::client::Labels labels, cluster::client::parse_labels(options.labels));
   cli::Json body{{"url", options.receiver}};
   if (!options.event_types.empty()) body["event_types"] = options.event_types;
@@ -43,16 +43,16 @@ base::Status add_webhook(const WebhookOptions& options, const cli::Environment& 
                        cluster::client::describe_webhook);
 }
 
-base::Status list_webhooks(const WebhookOptions& options, const cli::Environment& environment) {
+base::Status list_webhooks(const WebhookArguments& options, const cli::Environment& environment) {
   return call_webhooks(options, environment, {}, cluster::client::describe_webhooks);
 }
 
-void declare_webhook_call(CLI::App& command, WebhookOptions& options) {
+void declare_webhook_call(CLI::App& command, WebhookArguments& options) {
   cli::add_answer_format(command, options.format);
   cluster::client::declare_api(command, options.api);
 }
 
-void declare_new_webhook(CLI::App& command, WebhookOptions& options) {
+void declare_new_webhook(CLI::App& command, WebhookArguments& options) {
   command.add_option("receiver", options.receiver, "A URL that the network's operator has allowed")
       ->required();
   command.add_option("--event", options.event_types, "Only this event. It can be repeated")
@@ -64,7 +64,7 @@ void declare_new_webhook(CLI::App& command, WebhookOptions& options) {
   declare_webhook_call(command, options);
 }
 
-void declare_webhook_id(CLI::App& command, WebhookOptions& options) {
+void declare_webhook_id(CLI::App& command, WebhookArguments& options) {
   command.add_option("webhook_id", options.id, "The webhook's id")
       ->check(cli::refuse_empty)
       ->required();
@@ -73,7 +73,7 @@ void declare_webhook_id(CLI::App& command, WebhookOptions& options) {
 
 // Returns the action of a command that sends one request about a webhook.
 auto webhook_action(const char* method, const char* suffix, cli::Describe* describe) {
-  return [=](const WebhookOptions& options, const cli::Environment& environment) {
+  return [=](const WebhookArguments& options, const cli::Environment& environment) {
     return call_webhooks(
         options, environment,
         {.method = method, .target = "/" + cluster::client::encode_path(options.id) + suffix},
@@ -86,17 +86,17 @@ auto webhook_action(const char* method, const char* suffix, cli::Describe* descr
 void add_webhook_commands(CLI::App& app, cli::Chosen& chosen) {
   CLI::App& group =
       *cli::add_command_group(app, "webhooks", "Have finished tasks sent to your server");
-  cli::add_command<WebhookOptions>(group, chosen, "add", "Add a webhook, and print its secret",
-                                   declare_new_webhook, add_webhook);
-  cli::add_command<WebhookOptions>(group, chosen, "list", "List the webhooks and their states",
-                                   declare_webhook_call, list_webhooks);
-  cli::add_command<WebhookOptions>(
+  cli::add_command<WebhookArguments>(group, chosen, "add", "Add a webhook, and print its secret",
+                                     declare_new_webhook, add_webhook);
+  cli::add_command<WebhookArguments>(group, chosen, "list", "List the webhooks and their states",
+                                     declare_webhook_call, list_webhooks);
+  cli::add_command<WebhookArguments>(
       group, chosen, "remove", "Remove a webhook, with its backlog", declare_webhook_id,
       webhook_action("DELETE", "", cluster::client::describe_removed_webhook));
-  cli::add_command<WebhookOptions>(
+  cli::add_command<WebhookArguments>(
       group, chosen, "rotate", "Give a webhook a new secret. The old one also signs for 24 hours",
       declare_webhook_id, webhook_action("POST", "/secret", cluster::client::describe_webhook));
-  cli::add_command<WebhookOptions>(
+  cli::add_command<WebhookArguments>(
       group, chosen, "resume", "Enable a webhook again, and repeat its failed deliveries now",
       declare_webhook_id, webhook_action("POST", "/resume", cluster::client::describe_webhook));
 }

@@ -9,14 +9,14 @@
 
 namespace {
 
-struct Call {
+struct ProxiedCall {
   void (*function)(void*);
   void* argument;
   std::int32_t is_complete = 0;
 };
 
 void run_call(void* address) {
-  Call& call = *static_cast<Call*>(address);
+  ProxiedCall& call = *static_cast<ProxiedCall*>(address);
   call.function(call.argument);
   std::int32_t* const is_complete = &call.is_complete;
   __atomic_store_n(is_complete, 1, __ATOMIC_RELEASE);
@@ -29,7 +29,7 @@ void run_call(void* address) {
 // NOLINTNEXTLINE(bugprone-reserved-identifier): the linker prescribes the name.
 extern "C" int __wrap_emscripten_proxy_sync(em_proxying_queue* queue, pthread_t target,
                                             void (*function)(void*), void* argument) {
-  Call call{.function = function, .argument = argument};
+  ProxiedCall call{.function = function, .argument = argument};
   if (emscripten_proxy_async(queue, target, run_call, &call) == 0) return 0;
   while (__atomic_load_n(&call.is_complete, __ATOMIC_ACQUIRE) == 0) {
     __builtin_wasm_memory_atomic_wait32(&call.is_complete, 0, -1);

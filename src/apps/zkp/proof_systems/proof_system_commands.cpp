@@ -51,7 +51,7 @@ struct ProofArguments {
 base::Status save_proof(
     const ProofArguments& arguments, const std::string& origin, cli::OutputFiles& out,
     const engine::CacheBesideKey& cache, const cli::Environment& environment,
-    const std::function<base::Result<statement::Proof>(const prover::Job&)>& prove) {
+    const std::function<base::Result<statement::JsonProof>(const prover::Job&)>& prove) {
   // The progress line appears only after the witness, as the circuit's log() would overwrite it.
   std::optional<cli::ProgressLine> progress;
   prover::Job job = logging_job(environment);
@@ -135,7 +135,7 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
     return key.get()->get();
   };
   ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, cache, environment,
-                       [&](const prover::Job& job) -> base::Result<statement::Proof> {
+                       [&](const prover::Job& job) -> base::Result<statement::JsonProof> {
                          auto proof = engine::for_caller_with_inputs(
                              engine::full_prove(await_key, *read.program, read.inputs, job));
                          if (proof.ok()) return proof;
@@ -196,7 +196,7 @@ struct VerifyArguments {
 
 // A file with both parts must be named twice. Otherwise a script that takes a stranger's signals
 // could be given such a file, and would go on to read other values than those that were verified.
-base::Result<statement::Proof> read_proof_files(const VerifyArguments& arguments) {
+base::Result<statement::JsonProof> read_proof_files(const VerifyArguments& arguments) {
   const std::string& path = arguments.public_signals;
   ZKP_TRY(const std::string first, read_as_json(path, base::Subject::public_signals));
   ZKP_TRY_FILE(const auto both, path, find_proof(first));
@@ -211,7 +211,7 @@ base::Result<statement::Proof> read_proof_files(const VerifyArguments& arguments
                              base::Reason::wrong_file, base::Subject::public_signals});
   }
   ZKP_TRY(const std::string second, read_as_json(arguments.proof, base::Subject::proof));
-  return statement::Proof{second, first};
+  return statement::JsonProof{second, first};
 }
 
 base::Status verify_files(const VerifyArguments& arguments, const cli::Environment& environment) {
@@ -229,7 +229,7 @@ base::Status verify_files(const VerifyArguments& arguments, const cli::Environme
   ZKP_CHECK(require_safe_key(arguments.verification_key,
                              {.verification_key_json = key_json, .system = arguments.system},
                              prover::systems::KeyUse::verdict, arguments.allow_insecure_setup));
-  ZKP_TRY(const statement::Proof proof, read_proof_files(arguments));
+  ZKP_TRY(const statement::JsonProof proof, read_proof_files(arguments));
   if (arguments.is_strict) {
     const base::Status canonical = statement::check_canonical_signals(proof.public_signals_json);
     if (!canonical.ok()) {

@@ -20,7 +20,7 @@ std::string with_all_digits(const nlohmann::json& value) {
 
 }  // namespace
 
-base::Result<std::optional<statement::Proof>> find_proof(std::string_view text) {
+base::Result<std::optional<statement::JsonProof>> find_proof(std::string_view text) {
   const auto document = base::parse_json(text);
   if (!document.ok()) return {std::nullopt};
   const auto inner = [](const nlohmann::json& outer, const char* name) {
@@ -34,7 +34,7 @@ base::Result<std::optional<statement::Proof>> find_proof(std::string_view text) 
     return base::Error{base::ErrorCode::invalid_argument,
                        "there is no proof" + (status.empty() ? "" : ": the task is " + status)};
   }
-  statement::Proof found{.proof_json = with_all_digits(*proof), .public_signals_json = ""};
+  statement::JsonProof found{.proof_json = with_all_digits(*proof), .public_signals_json = ""};
   bool has_list = false;
   bool is_ambiguous =
       document->contains("proof") && result != &*document && document->at("proof") != *proof;

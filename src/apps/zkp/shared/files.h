@@ -33,14 +33,14 @@ base::Result<T> about_file(const std::string& path, base::Result<T> result) {
   return files::about_file(path, std::move(result).error());
 }
 
-struct NamedInput {
+struct SubjectPath {
   base::Subject subject;
   const std::string& path;
 };
 
 // Puts the path of the input that an error is about before its message.
 template <class T>
-base::Result<T> about_inputs(std::initializer_list<NamedInput> inputs, base::Result<T> result) {
+base::Result<T> about_inputs(std::initializer_list<SubjectPath> inputs, base::Result<T> result) {
   for (const auto& [subject, path] : inputs) {
     if (!result.ok() && result.error().subject == subject) return about_file(path, result.error());
   }
@@ -62,7 +62,7 @@ base::Append until_stopped(const base::Append& append, const std::stop_token& st
 
 // Works like save_with(), but stops at a signal. An error about an input names its file.
 template <class Write>
-auto save_streamed(cli::OutputFiles& out, std::initializer_list<NamedInput> inputs,
+auto save_streamed(cli::OutputFiles& out, std::initializer_list<SubjectPath> inputs,
                    const cli::Environment& environment, const Write& write) {
   return about_inputs(inputs, save_with(out, [&](const base::Append& append) {
                         return write(until_stopped(append, environment.stop));

@@ -26,7 +26,7 @@ void add_insecure_setup_option(CLI::App& command, bool& is_allowed) {
 }
 
 base::Result<systems::Flaws> require_safe_key(const std::string& path,
-                                              const systems::Evidence& evidence,
+                                              const systems::KeyEvidence& evidence,
                                               systems::KeyUse use, bool allows_insecure) {
   auto found = prover::engine::find_flaws(tools::with_beacons(evidence));
   if (!found.ok() && !allows_insecure) return about_file(path, std::move(found).error());
@@ -43,7 +43,7 @@ base::Result<systems::Flaws> require_safe_key(const std::string& path,
   return about_file(path, about(subject, safe.error()));
 }
 
-systems::Flaws flaws_of(const std::string& path, const systems::Evidence& evidence) {
+systems::Flaws flaws_of(const std::string& path, const systems::KeyEvidence& evidence) {
   return flaws_or_warning(path, prover::engine::find_flaws(tools::with_beacons(evidence)));
 }
 
@@ -51,7 +51,7 @@ void warn_of(const std::string& path, std::span<const systems::Flaw> flaws) {
   for (const systems::Flaw& flaw : flaws) cli::warn({path, flaw.text}, base::Reason::unsafe_key);
 }
 
-void warn_if_unsafe(const std::string& path, const systems::Evidence& evidence) {
+void warn_if_unsafe(const std::string& path, const systems::KeyEvidence& evidence) {
   warn_of(path, systems::public_flaws(flaws_of(path, evidence)));
 }
 

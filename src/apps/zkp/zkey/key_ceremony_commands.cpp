@@ -53,7 +53,7 @@ struct VerifyKeyArguments {
 };
 
 // Refuses an unsafe key, unless the arguments allow it. Returns whether it has no flaw.
-base::Result<bool> accept_if_safe(const prover::systems::Evidence& evidence,
+base::Result<bool> accept_if_safe(const prover::systems::KeyEvidence& evidence,
                                   const VerifyKeyArguments& arguments) {
   ZKP_TRY(const prover::systems::Flaws flaws,
           prover::engine::find_flaws(tools::for_verdict(evidence)));

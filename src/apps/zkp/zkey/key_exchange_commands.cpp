@@ -44,7 +44,7 @@ base::Status export_key_json(const KeyExportArguments& arguments,
 }
 
 // Warns only about the flaws that the next contribution does not repair.
-void warn_of_lasting_flaws(const std::string& path, const prover::systems::Evidence& evidence) {
+void warn_of_lasting_flaws(const std::string& path, const prover::systems::KeyEvidence& evidence) {
   warn_of(path, after_contribution(flaws_of(path, evidence), prover::systems::Phase::key, false));
 }
 

@@ -34,7 +34,7 @@ struct KeyToExport {
     return KeyToExport{system, std::move(json), std::move(file)};
   }
 
-  [[nodiscard]] prover::systems::Evidence evidence() const {
+  [[nodiscard]] prover::systems::KeyEvidence evidence() const {
     return tools::for_verdict(
         {.zkey = zkey ? zkey->bytes() : base::ByteView(), .verification_key_json = json});
   }
@@ -83,7 +83,7 @@ struct CalldataArguments {
 };
 
 // Like snarkjs, this also writes a proof with wrong points, because tests of contracts need that.
-base::Result<std::string> calldata_with_warnings(const statement::Proof& proof,
+base::Result<std::string> calldata_with_warnings(const statement::JsonProof& proof,
                                                  const CalldataArguments& paths) {
   const prover::systems::ProofSystem& system = engine::system_of_json(proof.proof_json);
   ZKP_TRY(std::string calldata, about_inputs({{base::Subject::public_signals, paths.first},
@@ -116,7 +116,7 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
   if (!signals.ok() && signals.error().details.empty())
     return about_file(arguments.first, signals.error());
   if (!second.ok()) return second.error();
-  const statement::Proof proof{.proof_json = *second, .public_signals_json = first};
+  const statement::JsonProof proof{.proof_json = *second, .public_signals_json = first};
   return calldata_with_warnings(proof, arguments);
 }
 

@@ -98,14 +98,14 @@ TEST_F(DoctorTest, StopsWhereThereIsNoConnection) {
 }
 
 TEST(Machine, NeedsSpaceAndMemory) {
-  using Level = Finding::Level;
+  using Level = Diagnosis::Level;
   constexpr std::uint64_t kGiB = 1 << 30;
   EXPECT_EQ(check_disk("/data", 5 * kGiB).level, Level::ok);
   EXPECT_EQ(check_disk("/data", kGiB / 2).level, Level::warning);
   EXPECT_EQ(check_disk("/data", 0).level, Level::error);
   EXPECT_EQ(check_memory(4 * kGiB).level, Level::ok);
   EXPECT_EQ(check_memory(kGiB).level, Level::warning);
-  for (const Finding& finding : check_machine("/a/folder/that/does/not/exist")) {
+  for (const Diagnosis& finding : check_machine("/a/folder/that/does/not/exist")) {
     EXPECT_NE(finding.message, "") << finding.check;
   }
 }

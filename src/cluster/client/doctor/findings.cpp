@@ -7,15 +7,15 @@
 namespace zkp::cluster::client {
 namespace {
 
-const char* text_of(Finding::Level level) {
+const char* text_of(Diagnosis::Level level) {
   switch (level) {
-    case Finding::Level::ok:
+    case Diagnosis::Level::ok:
       return "ok";
-    case Finding::Level::skipped:
+    case Diagnosis::Level::skipped:
       return "skipped";
-    case Finding::Level::warning:
+    case Diagnosis::Level::warning:
       return "warning";
-    case Finding::Level::error:
+    case Diagnosis::Level::error:
       return "error";
   }
   return "";
@@ -25,9 +25,9 @@ const char* text_of(Finding::Level level) {
 
 cli::Json findings_json(const Findings& findings) {
   const bool healthy = std::ranges::none_of(
-      findings, [](const Finding& one) { return one.level == Finding::Level::error; });
+      findings, [](const Diagnosis& one) { return one.level == Diagnosis::Level::error; });
   cli::Json checks = cli::Json::array();
-  for (const Finding& finding : findings) {
+  for (const Diagnosis& finding : findings) {
     cli::Json check{
         {"check", finding.check}, {"level", text_of(finding.level)}, {"message", finding.message}};
     if (!finding.advice.empty()) check["advice"] = finding.advice;

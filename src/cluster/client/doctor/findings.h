@@ -8,7 +8,7 @@
 namespace zkp::cluster::client {
 
 // Holds the result of one check of `zkp doctor`.
-struct Finding {
+struct Diagnosis {
   enum class Level { ok, skipped, warning, error };
 
   std::string check;  // The name of the check, in one or two words.
@@ -16,7 +16,7 @@ struct Finding {
   std::string message;      // A description of what was found.
   std::string advice = {};  // The way to fix the problem.
 };
-using Findings = std::vector<Finding>;
+using Findings = std::vector<Diagnosis>;
 
 // Returns {"healthy": true if no errors, "checks": [{"check", "level", "message", "advice"}]}.
 cli::Json findings_json(const Findings& findings);

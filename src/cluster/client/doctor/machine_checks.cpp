@@ -8,9 +8,9 @@
 namespace zkp::cluster::client {
 namespace {
 
-using Level = Finding::Level;
+using Level = Diagnosis::Level;
 
-Finding check_cpu() {
+Diagnosis check_cpu() {
   const auto kernels = prover::math::choose_kernels();
   if (!kernels.ok()) {
     return {"CPU", Level::error, kernels.error().message, "Unset ZKP_KERNELS, or correct it"};
@@ -20,7 +20,7 @@ Finding check_cpu() {
 }
 
 // Checks the free space on the disk that holds the folder, or will hold it once it is created.
-Finding check_data_folder(std::filesystem::path folder) {
+Diagnosis check_data_folder(std::filesystem::path folder) {
   std::error_code error;
   const std::filesystem::path wanted = folder;
   while (!std::filesystem::exists(folder, error) && folder.has_relative_path()) {
@@ -33,7 +33,7 @@ Finding check_data_folder(std::filesystem::path folder) {
 
 }  // namespace
 
-Finding check_disk(const std::filesystem::path& folder, std::uint64_t free_bytes) {
+Diagnosis check_disk(const std::filesystem::path& folder, std::uint64_t free_bytes) {
   constexpr std::uint64_t kMinBytes = std::uint64_t{1} << 30;
   const std::string message = fmt::format(
       "{} free for {}", cli::bytes_text(static_cast<double>(free_bytes)), folder.native());
@@ -43,7 +43,7 @@ Finding check_disk(const std::filesystem::path& folder, std::uint64_t free_bytes
           "need space"};
 }
 
-Finding check_memory(std::uint64_t bytes) {
+Diagnosis check_memory(std::uint64_t bytes) {
   constexpr std::uint64_t kMinBytes = std::uint64_t{2} << 30;
   const std::string message = cli::bytes_text(static_cast<double>(bytes));
   if (bytes >= kMinBytes) return {"memory", Level::ok, message};

@@ -10,7 +10,7 @@ namespace zkp::cluster::client {
 Findings check_machine(const std::filesystem::path& data_folder);
 
 // These rate a given amount of disk space or memory.
-Finding check_disk(const std::filesystem::path& folder, std::uint64_t free_bytes);
-Finding check_memory(std::uint64_t bytes);
+Diagnosis check_disk(const std::filesystem::path& folder, std::uint64_t free_bytes);
+Diagnosis check_memory(std::uint64_t bytes);
 
 }  // namespace zkp::cluster::client

@@ -12,9 +12,9 @@ namespace zkp::cluster::client {
 namespace {
 
 using base::ErrorCode;
-using Level = Finding::Level;
+using Level = Diagnosis::Level;
 
-Finding check_clock(const io::ServerFacts& facts) {
+Diagnosis check_clock(const io::ServerFacts& facts) {
   constexpr std::chrono::seconds kMaxDifference{30};
   if (!facts.clock) return {"clock", Level::skipped, "The gateway does not tell its time"};
   const base::Time now = base::SystemClock().now();
@@ -29,7 +29,7 @@ Finding check_clock(const io::ServerFacts& facts) {
       "tokens depend on the time"};
 }
 
-Finding check_certificate(base::Time end) {
+Diagnosis check_certificate(base::Time end) {
   const auto left = end - base::SystemClock().now();
   const std::string message = "Expires on " + cli::time_text(base::to_rfc3339(end)) + " UTC";
   if (left > io::certificates::kWarnBeforeExpiry) return {"certificate", Level::ok, message};
@@ -39,7 +39,7 @@ Finding check_certificate(base::Time end) {
       "restart"};
 }
 
-Finding check_version(const std::string& gateway_version) {
+Diagnosis check_version(const std::string& gateway_version) {
   if (gateway_version == base::version()) return {"version", Level::ok, gateway_version};
   return {"version", Level::warning,
           fmt::format("The gateway has version {}, and this program {}", gateway_version,
@@ -47,7 +47,7 @@ Finding check_version(const std::string& gateway_version) {
           "Install the same version. Only neighbouring versions work together"};
 }
 
-Finding check_ready(const ApiClient& api, const std::stop_token& stop) {
+Diagnosis check_ready(const ApiClient& api, const std::stop_token& stop) {
   const auto ready = api.call_once({.target = "/ready", .stop = stop});
   if (ready.ok()) {
     return {"readiness", Level::ok,
@@ -56,7 +56,7 @@ Finding check_ready(const ApiClient& api, const std::stop_token& stop) {
   return {"readiness", Level::error, ready.error().message};
 }
 
-Finding check_key(const ApiClient& api, const std::stop_token& stop) {
+Diagnosis check_key(const ApiClient& api, const std::stop_token& stop) {
   const auto session = api.call_once({.target = "/api/v1/session", .stop = stop});
   if (session.ok() && text_at(*session, "key_id").empty()) {
     return {"API key", Level::ok, "This gateway asks for none"};

@@ -30,7 +30,7 @@ base::Result<std::string> text_at(const json& object, const std::string& pointer
   return invalid_at(fmt::format("{}/{}", pointer, member), "want a text");
 }
 
-struct Reader {
+struct OperatorsReader {
   std::filesystem::path folder;  // Paths in the file are relative to this folder.
 
   [[nodiscard]] base::Result<std::string> path_at(const json& object, const std::string& pointer,
@@ -82,7 +82,7 @@ struct Reader {
 base::Result<Operators> operators_in(const std::string& path, const std::string& circuit) {
   ZKP_TRY(const auto source, files::UserFile::open(path, files::Kind::json));
   ZKP_TRY(const json file, base::parse_json(source.text()));
-  const Reader reader{std::filesystem::path(path).parent_path()};
+  const OperatorsReader reader{std::filesystem::path(path).parent_path()};
   const json entries = file.is_object() ? file.value("operators", json()) : json();
   if (!entries.is_array() || entries.size() != kOperators) {
     return invalid_at("/operators", fmt::format("want a list of {} operators", kOperators));

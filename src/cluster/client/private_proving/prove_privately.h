@@ -5,7 +5,7 @@
 namespace zkp::cluster::client {
 
 struct PrivateProof {
-  statement::Proof proof;  // The proof in snarkjs' format.
+  statement::JsonProof proof;  // The proof in snarkjs' format.
   // The receipt of each operator, as in OperatorAnswer.
   std::vector<base::Result<std::string>> receipts;
 };

@@ -38,7 +38,7 @@ LoopIo::~LoopIo() {
   if (impl != nullptr) raft_uv_close(this);
 }
 
-base::Status LoopIo::open(Node& node) {
+base::Status LoopIo::open(RaftNode& node) {
   ZKP_TRY(DataFolder folder, DataFolder::open(options_.data_dir, {.cluster_id = options_.cluster_id,
                                                                   .node_id = options_.self.id}));
   folder_.emplace(std::move(folder));

@@ -55,7 +55,7 @@ class LoopIo final : public raft_io {
 
   const Raft::Options& options_;
   uv_loop_t& loop_;
-  Transport transport_;
+  PeerTransport transport_;
   std::optional<DataFolder> folder_;
   Node* node_ = nullptr;
   uv_prepare_t prepare_{};

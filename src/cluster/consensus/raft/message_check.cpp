@@ -52,12 +52,12 @@ std::uint64_t number_at(ByteView bytes, std::size_t at) {
   return base::load_le<std::uint64_t>(bytes.data() + at);
 }
 
-struct Entry {
+struct EntryHeader {
   std::uint8_t type;
   std::size_t size_bytes;
 };
 
-Entry entry_at(ByteView header, std::size_t index) {
+EntryHeader entry_at(ByteView header, std::size_t index) {
   const std::uint8_t* const entry = header.data() + kEntriesAt + index * kEntryBytes;
   return {.type = entry[8], .size_bytes = base::load_le<std::uint32_t>(entry + 12)};
 }
@@ -69,7 +69,7 @@ base::Result<std::size_t> size_of_entries(ByteView header) {
   }
   std::size_t size = 0;
   for (std::size_t i = 0; i < count; ++i) {
-    const Entry entry = entry_at(header, i);
+    const EntryHeader entry = entry_at(header, i);
     // C-Raft 0.22.1 crashes on an unknown type.
     if (entry.type < RAFT_COMMAND || entry.type > RAFT_CHANGE) {
       return malformed(fmt::format("an entry of the unknown type {}", entry.type));
@@ -163,7 +163,7 @@ base::Status check_lists_of_members(ByteView message) {
   ByteView payload = message.subspan(kPreambleBytes + header.size());
   const std::uint64_t count = number_at(header, kEntriesAt - 8);
   for (std::size_t i = 0; i < count; ++i) {
-    const Entry entry = entry_at(header, i);
+    const EntryHeader entry = entry_at(header, i);
     if (entry.type == RAFT_CHANGE) ZKP_CHECK(check_members(payload.first(entry.size_bytes)));
     payload = payload.subspan(entry.size_bytes);
   }

@@ -26,7 +26,9 @@ std::string own_address(const Member& self) {
   return *std::move(address);
 }
 
-Node& node_of(raft_io* io) { return *static_cast<Node*>(static_cast<::raft*>(io->data)->data); }
+RaftNode& node_of(raft_io* io) {
+  return *static_cast<RaftNode*>(static_cast<::raft*>(io->data)->data);
+}
 
 // Copies to a buffer that C-Raft frees. Its base is null if there is not enough memory.
 raft_buffer copy_for_raft(base::ByteView bytes) {
@@ -54,22 +56,22 @@ unsigned ms(std::chrono::milliseconds duration) { return static_cast<unsigned>(d
 
 }  // namespace
 
-struct Node::Proposal {
+struct RaftNode::Proposal {
   struct raft_apply request{};
-  Node* node;
+  RaftNode* node;
   Done done;
 };
 
-struct Node::Reply {
+struct RaftNode::Reply {
   raft_io_send own{};
-  Node* node;
+  RaftNode* node;
   raft_id receiver;
   raft_io_send* request;
   raft_io_send_cb done;
 };
 
-Node::Node(const Raft::Options& options, raft_io& io, SharedState& shared,
-           std::function<void(const State&)> on_change)
+RaftNode::RaftNode(const Raft::Options& options, raft_io& io, SharedState& shared,
+                   std::function<void(const State&)> on_change)
     : options_(options),
       address_(own_address(options.self)),
       peers_(options.peers),
@@ -79,9 +81,9 @@ Node::Node(const Raft::Options& options, raft_io& io, SharedState& shared,
       membership_(
           raft_, peers_, [this] { return is_leading(); }, [this] { publish_agreement(); }) {}
 
-Node::~Node() { ZKP_ASSERT(closing_ && phase_ == Phase::none); }
+RaftNode::~RaftNode() { ZKP_ASSERT(closing_ && phase_ == Phase::none); }
 
-base::Status Node::open() {
+base::Status RaftNode::open() {
   set_machine();
   replace_io_functions();
   raft_.data = this;
@@ -108,33 +110,33 @@ base::Status Node::open() {
   return check_own_address();
 }
 
-void Node::set_machine() {
+void RaftNode::set_machine() {
   machine_.version = 1;
   machine_.data = this;
   machine_.apply = [](raft_fsm* machine, const raft_buffer* buffer, void** result) {
     *result = nullptr;
-    return static_cast<Node*>(machine->data)->apply(*buffer);
+    return static_cast<RaftNode*>(machine->data)->apply(*buffer);
   };
   machine_.snapshot = [](raft_fsm* machine, raft_buffer** buffers, unsigned* count) {
-    return static_cast<Node*>(machine->data)->snapshot(buffers, count);
+    return static_cast<RaftNode*>(machine->data)->snapshot(buffers, count);
   };
   machine_.restore = [](raft_fsm* machine, raft_buffer* buffer) {
-    return static_cast<Node*>(machine->data)->restore(*buffer);
+    return static_cast<RaftNode*>(machine->data)->restore(*buffer);
   };
 }
 
-void Node::replace_io_functions() {
+void RaftNode::replace_io_functions() {
   original_ = io_;
   // C-Raft continues if its term or its vote cannot be written. After a restart it could then vote
   // twice in a term. This node stops sending at once, and closes.
   io_.set_term = [](raft_io* io, raft_term term) {
-    Node& node = node_of(io);
+    RaftNode& node = node_of(io);
     const int failure = node.original_.set_term(io, term);
     if (failure != 0) node.fail(fmt::format("the term cannot be written: {}", take_message(*io)));
     return failure;
   };
   io_.set_vote = [](raft_io* io, raft_id id) {
-    Node& node = node_of(io);
+    RaftNode& node = node_of(io);
     const int failure = node.original_.set_vote(io, id);
     if (failure != 0) node.fail(fmt::format("the vote cannot be written: {}", take_message(*io)));
     return failure;
@@ -142,7 +144,7 @@ void Node::replace_io_functions() {
   io_.send = [](raft_io* io, raft_io_send* request, const raft_message* message,
                 raft_io_send_cb done) { return node_of(io).send(request, *message, done); };
   io_.start = [](raft_io* io, unsigned interval_ms, raft_io_tick_cb tick, raft_io_recv_cb receive) {
-    Node& node = node_of(io);
+    RaftNode& node = node_of(io);
     node.tick_ = tick;
     node.receive_ = receive;
     return node.original_.start(
@@ -157,7 +159,7 @@ void Node::replace_io_functions() {
   // term. A node without a log waits for a leader and takes the leader's term.
   io_.load = [](raft_io* io, raft_term* term, raft_id* vote, raft_snapshot** snapshot,
                 raft_index* first_index, raft_entry** entries, size_t* count) {
-    Node& node = node_of(io);
+    RaftNode& node = node_of(io);
     const raft_term min = node.options_.min_term;
     const int failure = node.original_.load(io, term, vote, snapshot, first_index, entries, count);
     const bool is_empty = failure != 0 || (*snapshot == nullptr && *count == 0);
@@ -169,19 +171,19 @@ void Node::replace_io_functions() {
     return failure;
   };
   io_.truncate = [](raft_io* io, raft_index index) {
-    Node& node = node_of(io);
+    RaftNode& node = node_of(io);
     node.member_changes_.truncate(index);
     return node.original_.truncate(io, index);
   };
   io_.append = [](raft_io* io, raft_io_append* request, const raft_entry* entries, unsigned count,
                   raft_io_append_cb done) {
-    Node& node = node_of(io);
+    RaftNode& node = node_of(io);
     node.member_changes_.append(node.raft_, {entries, count});
     return node.original_.append(io, request, entries, count, done);
   };
 }
 
-int Node::send(raft_io_send* request, raft_message message, raft_io_send_cb done) {
+int RaftNode::send(raft_io_send* request, raft_message message, raft_io_send_cb done) {
   if (!failure_.empty()) return RAFT_IOERR;
   if (message.type == RAFT_INSTALL_SNAPSHOT) {
     // C-Raft has read the snapshot from the disk after it made the message. If the members have
@@ -198,7 +200,7 @@ int Node::send(raft_io_send* request, raft_message message, raft_io_send_cb done
 
 // Sends a reply to AppendEntries, and tells catch_up_ whether it was sent. Without a connection,
 // the io keeps the latest few messages, and fails the others after each attempt to connect.
-int Node::send_reply(raft_io_send* request, const raft_message& message, raft_io_send_cb done) {
+int RaftNode::send_reply(raft_io_send* request, const raft_message& message, raft_io_send_cb done) {
   auto reply = std::make_unique<Reply>(
       Reply{.node = this, .receiver = message.server_id, .request = request, .done = done});
   reply->own.data = reply.get();
@@ -212,7 +214,7 @@ int Node::send_reply(raft_io_send* request, const raft_message& message, raft_io
   return failure;
 }
 
-void Node::receive(raft_message& message) {
+void RaftNode::receive(raft_message& message) {
   if (!admit(message)) return discard(message);
   catch_up_.on_message(raft_, message);
   receive_(&io_, &message);
@@ -220,7 +222,7 @@ void Node::receive(raft_message& message) {
 
 // A joining node does not know which terms it has seen, so it ignores leaders whose term is below
 // the last one that the store has seen.
-bool Node::admit(const raft_message& message) {
+bool RaftNode::admit(const raft_message& message) {
   const auto is_outdated = [this](raft_term term) { return joining_ && term < options_.min_term; };
   switch (message.type) {
     case RAFT_REQUEST_VOTE:
@@ -239,7 +241,7 @@ bool Node::admit(const raft_message& message) {
   }
 }
 
-base::Status Node::bootstrap() {
+base::Status RaftNode::bootstrap() {
   std::map<std::string, Member> members;  // The order must be the same on each node.
   for (const Member& member : options_.bootstrap_members) members[member.id] = member;
   raft_configuration configuration;
@@ -258,7 +260,7 @@ base::Status Node::bootstrap() {
 }
 
 // Other nodes connect to the address with which this node was added, unless Peers overrides it.
-base::Status Node::check_own_address() const {
+base::Status RaftNode::check_own_address() const {
   if (peers_.address_of(raft_.id) != nullptr) return {};
   for (const Member& member : members_of(raft_.configuration)) {
     if (member.id != options_.self.id) continue;
@@ -280,7 +282,7 @@ base::Status Node::check_own_address() const {
   return {};
 }
 
-void Node::close(std::function<void()> closed) {
+void RaftNode::close(std::function<void()> closed) {
   ZKP_ASSERT(!closing_);
   closing_ = true;
   closed_ = std::move(closed);
@@ -293,23 +295,23 @@ void Node::close(std::function<void()> closed) {
   if (phase_ == Phase::open) close_raft();
 }
 
-void Node::close_raft() {
+void RaftNode::close_raft() {
   membership_.close();
   phase_ = Phase::closing;
   raft_close(&raft_, [](::raft* raft) {
-    Node& node = *static_cast<Node*>(raft->data);
+    RaftNode& node = *static_cast<RaftNode*>(raft->data);
     node.phase_ = Phase::none;
     if (node.closing_) node.closed_();
   });
 }
 
-void Node::fail(std::string why) {
+void RaftNode::fail(std::string why) {
   if (closing_ || !failure_.empty()) return;
   base::log_error("raft: {} leaves the cluster until it is restarted: {}", options_.self.id, why);
   failure_ = std::move(why);
 }
 
-void Node::propose(const Command& command, Done done) {
+void RaftNode::propose(const Command& command, Done done) {
   if (phase_ != Phase::open || raft_state(&raft_) != RAFT_LEADER) {
     return done(Error{ErrorCode::failed_precondition, "this coordinator is not the leader"});
   }
@@ -322,7 +324,7 @@ void Node::propose(const Command& command, Done done) {
   const int failure = raft_apply(
       &raft_, &proposal->request, &buffer, 1, [](struct raft_apply* request, int status, void*) {
         const std::unique_ptr<Proposal> ended(static_cast<Proposal*>(request->data));
-        Node& node = *ended->node;
+        RaftNode& node = *ended->node;
         if (status == 0 && !node.failure_.empty()) status = RAFT_LEADERSHIPLOST;
         node.publish_agreement();
         ended->done(status == 0 ? base::Status() : error_of(status, "proposal"));
@@ -338,15 +340,19 @@ void Node::propose(const Command& command, Done done) {
   }
 }
 
-void Node::add_member(const Member& member, Done done) { membership_.add(member, std::move(done)); }
+void RaftNode::add_member(const Member& member, Done done) {
+  membership_.add(member, std::move(done));
+}
 
-void Node::remove_member(const std::string& id, Done done) {
+void RaftNode::remove_member(const std::string& id, Done done) {
   membership_.remove(id, std::move(done));
 }
 
-void Node::transfer(const std::string& id, Done done) { membership_.transfer(id, std::move(done)); }
+void RaftNode::transfer(const std::string& id, Done done) {
+  membership_.transfer(id, std::move(done));
+}
 
-int Node::apply(const raft_buffer& buffer) {
+int RaftNode::apply(const raft_buffer& buffer) {
   if (!failure_.empty()) return 0;
   const auto command = decode_command(view(buffer));
   if (!command) {
@@ -360,7 +366,7 @@ int Node::apply(const raft_buffer& buffer) {
 
 // C-Raft crashes if a snapshot arrives from the leader while the node writes its own. So this
 // returns RAFT_BUSY while the node may be behind.
-int Node::snapshot(raft_buffer** buffers, unsigned* count) {
+int RaftNode::snapshot(raft_buffer** buffers, unsigned* count) {
   const int state = raft_state(&raft_);
   const bool settled = io_.time(&io_) - following_since_ >= 2 * ms(options_.election);
   const bool catching_up = state != RAFT_LEADER && (seen_.leader == 0 || !settled);
@@ -378,7 +384,7 @@ int Node::snapshot(raft_buffer** buffers, unsigned* count) {
   return 0;
 }
 
-int Node::restore(raft_buffer& buffer) {
+int RaftNode::restore(raft_buffer& buffer) {
   auto workers = decode_snapshot(view(buffer));
   const bool starting = raft_.last_applied == 0 && raft_current_term(&raft_) == 0;
   if (!workers && starting) {
@@ -395,12 +401,12 @@ int Node::restore(raft_buffer& buffer) {
   return 0;
 }
 
-bool Node::is_leading() const {
+bool RaftNode::is_leading() const {
   return phase_ == Phase::open && failure_.empty() && raft_.state == RAFT_LEADER &&
          confirmed_term_ == raft_.current_term;
 }
 
-Node::Observed Node::observe() {
+RaftNode::Observed RaftNode::observe() {
   Observed now;
   now.failed = !failure_.empty();
   now.term = seen_.term;
@@ -421,7 +427,7 @@ Node::Observed Node::observe() {
   return now;
 }
 
-void Node::update() {
+void RaftNode::update() {
   if (!failure_.empty() && phase_ == Phase::open) close_raft();
   if (closing_) return;
   confirm_leadership();
@@ -446,7 +452,7 @@ void Node::update() {
 
 // A new leader appends a barrier in its own term. Once that is applied, all entries of earlier
 // leaders are applied too.
-void Node::confirm_leadership() {
+void RaftNode::confirm_leadership() {
   if (phase_ != Phase::open) return;
   has_had_space_ = has_had_space_ || io_.capacity >= kMinCapacity;
   // A new leader's first entries must not fail with "no space": C-Raft does not handle that.
@@ -455,7 +461,7 @@ void Node::confirm_leadership() {
   if (raft_.state != RAFT_LEADER || asked_term_ == term || barrier_pending_) return;
   barrier_.data = this;
   const int failure = raft_barrier(&raft_, &barrier_, [](struct raft_barrier* request, int status) {
-    Node& node = *static_cast<Node*>(request->data);
+    RaftNode& node = *static_cast<RaftNode*>(request->data);
     node.barrier_pending_ = false;
     if (status == 0) node.confirmed_term_ = node.asked_term_;
   });
@@ -464,7 +470,7 @@ void Node::confirm_leadership() {
   barrier_pending_ = true;
 }
 
-void Node::publish_agreement() {
+void RaftNode::publish_agreement() {
   if (phase_ != Phase::open) return;
   member_changes_.settle(raft_);
   const raft_index configuration = raft_.configuration_committed_index;
@@ -478,7 +484,7 @@ void Node::publish_agreement() {
   shared_.set(std::shared_ptr<const Agreement>(std::move(agreement)));
 }
 
-State Node::current_state() {
+State RaftNode::current_state() {
   State state;
   state.node_id = options_.self.id;
   state.term = seen_.term;

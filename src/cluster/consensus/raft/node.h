@@ -48,13 +48,13 @@ class SharedState {
 //
 // Time, randomness, disk and network come from `io`: LoopIo in production, a simulation in tests.
 // The code that drives `io` calls update() after each batch of its events. It is not thread-safe.
-class Node {
+class RaftNode {
  public:
-  Node(const Raft::Options& options, raft_io& io, SharedState& shared,
-       std::function<void(const State&)> on_change);
-  Node(const Node&) = delete;
-  Node& operator=(const Node&) = delete;
-  ~Node();  // REQUIRES: close() has finished.
+  RaftNode(const Raft::Options& options, raft_io& io, SharedState& shared,
+           std::function<void(const State&)> on_change);
+  RaftNode(const RaftNode&) = delete;
+  RaftNode& operator=(const RaftNode&) = delete;
+  ~RaftNode();  // REQUIRES: close() has finished.
 
   // Loads the disk and starts. An empty disk is first written with the bootstrap members, if there
   // are any. After a failure, close() is still required.

@@ -18,18 +18,18 @@ const WorkerRecord kAsked{.draining = true, .quarantined = false, .reason = "ask
 const WorkerRecord kBadProof{.draining = false, .quarantined = true, .reason = "a bad proof"};
 
 auto adding(const Member& member) {
-  return [member](Node& node, Done done) { node.add_member(member, std::move(done)); };
+  return [member](RaftNode& node, Done done) { node.add_member(member, std::move(done)); };
 }
 auto removing(int member) {
-  return [member](Node& node, Done done) {
+  return [member](RaftNode& node, Done done) {
     node.remove_member(Simulation::id_of(member), std::move(done));
   };
 }
 auto handing_to(const std::string& id) {
-  return [id](Node& node, Done done) { node.transfer(id, std::move(done)); };
+  return [id](RaftNode& node, Done done) { node.transfer(id, std::move(done)); };
 }
 auto proposing(const std::string& worker) {
-  return [worker](Node& node, Done done) { node.propose({worker, kAsked}, std::move(done)); };
+  return [worker](RaftNode& node, Done done) { node.propose({worker, kAsked}, std::move(done)); };
 }
 auto has_members(const std::vector<Member>& members) {
   return [members](const Agreement& agreement) { return agreement.members == members; };
@@ -74,7 +74,7 @@ TEST(Node, ShowsARecordBeforeItIsAcknowledged) {
   Simulation cluster(1);
   cluster.start_all();
   bool shown = false;
-  cluster.on_leader([&](Node& node, Done done) {
+  cluster.on_leader([&](RaftNode& node, Done done) {
     node.propose({"worker-1", kAsked}, [&, done](const base::Status& status) {
       shown = cluster.agreement(1)->workers.contains("worker-1");
       done(status);
@@ -302,7 +302,7 @@ TEST(Node, ResumesTheAdditionOfAMemberThatWasDown) {
   cluster.put("worker-1", kAsked);
   const int second = cluster.add_node();
   std::optional<base::Status> meanwhile;
-  const base::Status down = cluster.ask(1, [&](Node& node, Done done) {
+  const base::Status down = cluster.ask(1, [&](RaftNode& node, Done done) {
     node.add_member(cluster.member(second), std::move(done));
     node.remove_member("coordinator-9", [&](const base::Status& status) { meanwhile = status; });
   });
@@ -323,7 +323,7 @@ TEST(Node, EndsAChangeOfMembersWhenItCloses) {
   std::optional<base::Status> outcome;
   EXPECT_FALSE(cluster
                    .ask(1,
-                        [&](Node& node, Done done) {
+                        [&](RaftNode& node, Done done) {
                           node.add_member(cluster.member(second),
                                           [&](const base::Status& status) { outcome = status; });
                           node.add_member(cluster.member(second), std::move(done));
@@ -471,7 +471,7 @@ TEST(Node, NeverNamesTheOldLeaderWithTheNewTerm) {
     const int target = cluster.a_follower();
     EXPECT_TRUE(cluster
                     .ask(cluster.leader(),
-                         [&](Node& node, const Done& done) {
+                         [&](RaftNode& node, const Done& done) {
                            node.transfer(Simulation::id_of(target), [](const base::Status&) {});
                            done({});
                          })

@@ -103,7 +103,7 @@ State first_state(const std::string& node_id) {
 class Raft::Thread {
  public:
   using OnChange = std::function<void(const State&)>;
-  using Request = std::function<void(raft::Node&, Done)>;
+  using Request = std::function<void(raft::RaftNode&, Done)>;
 
   explicit Thread(Options options)
       : options_(std::move(options)), shared_(first_state(options_.self.id)) {}
@@ -173,7 +173,7 @@ class Raft::Thread {
     base::Status status;
     {
       raft::LoopIo io(options_, loop);
-      raft::Node node(options_, io, shared_, on_change);
+      raft::RaftNode node(options_, io, shared_, on_change);
       io_ = &io;
       node_ = &node;
       status = io.open(node);
@@ -193,7 +193,7 @@ class Raft::Thread {
     if (!status.ok()) started.set_value(std::move(status));
   }
 
-  base::Status open(raft::Node& node) {
+  base::Status open(raft::RaftNode& node) {
     const base::Status status = node.open();
     if (status.ok()) return {};
     Error error = status.error();
@@ -230,7 +230,7 @@ class Raft::Thread {
   std::atomic<std::size_t> unanswered_ = 0;
   uv_async_t wake_{};
   raft::LoopIo* io_ = nullptr;
-  raft::Node* node_ = nullptr;
+  raft::RaftNode* node_ = nullptr;
   std::thread thread_;
 };
 
@@ -250,25 +250,25 @@ std::shared_ptr<const Agreement> Raft::agreement() const { return thread_->share
 
 void Raft::propose(Command command, Done done) {
   if (const base::Status valid = check(command); !valid) return done(valid);
-  thread_->ask(std::move(done), [command = std::move(command)](raft::Node& node, Done answer) {
+  thread_->ask(std::move(done), [command = std::move(command)](raft::RaftNode& node, Done answer) {
     node.propose(command, std::move(answer));
   });
 }
 
 void Raft::add_member(Member member, Done done) {
-  thread_->ask(std::move(done), [member = std::move(member)](raft::Node& node, Done answer) {
+  thread_->ask(std::move(done), [member = std::move(member)](raft::RaftNode& node, Done answer) {
     node.add_member(member, std::move(answer));
   });
 }
 
 void Raft::remove_member(std::string id, Done done) {
-  thread_->ask(std::move(done), [id = std::move(id)](raft::Node& node, Done answer) {
+  thread_->ask(std::move(done), [id = std::move(id)](raft::RaftNode& node, Done answer) {
     node.remove_member(id, std::move(answer));
   });
 }
 
 void Raft::transfer(std::string id, Done done) {
-  thread_->ask(std::move(done), [id = std::move(id)](raft::Node& node, Done answer) {
+  thread_->ask(std::move(done), [id = std::move(id)](raft::RaftNode& node, Done answer) {
     node.transfer(id, std::move(answer));
   });
 }

@@ -152,7 +152,7 @@ struct Simulation::Process {
   const Raft::Options options;
   SimulatedIo io;
   SharedState shared;
-  Node node;
+  RaftNode node;
 };
 
 SimulatedIo::SimulatedIo(Simulation& simulation, int node)
@@ -506,7 +506,7 @@ void Simulation::on_change(int node, const State& state) {
   }
 }
 
-void Simulation::propose(Node& node, const Command& command, Done done) {
+void Simulation::propose(RaftNode& node, const Command& command, Done done) {
   node.propose(command, [this, command, done = std::move(done)](const base::Status& status) {
     if (status.ok()) acknowledged_[command.worker_id] = command.record;
     done(status);
@@ -543,7 +543,7 @@ void Simulation::on_leader(const Request& request) {
 }
 
 void Simulation::put(const std::string& worker, const std::optional<WorkerRecord>& record) {
-  on_leader([&](Node& node, Done done) { propose(node, {worker, record}, std::move(done)); });
+  on_leader([&](RaftNode& node, Done done) { propose(node, {worker, record}, std::move(done)); });
 }
 
 std::optional<int> Simulation::find_leader() const {

@@ -26,7 +26,7 @@ class SimulatedIo;
 // all records that were acknowledged before.
 class Simulation {
  public:
-  using Request = std::function<void(Node&, Done)>;
+  using Request = std::function<void(RaftNode&, Done)>;
   using Duration = std::chrono::milliseconds;
 
   explicit Simulation(int size, std::uint64_t seed = 1);
@@ -114,7 +114,7 @@ class Simulation {
   void deliver(int from, int to, std::function<void(Process&)> event);
   void step();
   void on_change(int node, const State& state);
-  void propose(Node& node, const Command& command, Done done);
+  void propose(RaftNode& node, const Command& command, Done done);
   [[nodiscard]] std::optional<int> find_leader() const;
 
   base::SeededRandom random_;

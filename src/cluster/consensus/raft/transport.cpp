@@ -24,7 +24,7 @@ bool is_unsupported(int failure) {
 
 }  // namespace
 
-Transport::Transport(HandshakeContext context) : context_(std::move(context)) {
+PeerTransport::PeerTransport(HandshakeContext context) : context_(std::move(context)) {
   interface_.version = 1;
   interface_.impl = this;
   interface_.init = [](raft_uv_transport*, raft_id, const char*) { return 0; };
@@ -41,7 +41,7 @@ Transport::Transport(HandshakeContext context) : context_(std::move(context)) {
   };
 }
 
-base::Status Transport::listen(const std::string& address) {
+base::Status PeerTransport::listen(const std::string& address) {
   ZKP_TRY(const HostPort place, parse_host_port(address));
   addrinfo hints{};
   hints.ai_family = AF_UNSPEC;
@@ -66,7 +66,7 @@ base::Status Transport::listen(const std::string& address) {
                fmt::format("Raft's address {}: {}", address, uv_strerror(failure))};
 }
 
-int Transport::listen_on(const sockaddr* address) {
+int PeerTransport::listen_on(const sockaddr* address) {
   uv_tcp_t* const listener = &listeners_.emplace_back();
   uv_tcp_init(context_.loop, listener);
   listener->data = this;
@@ -76,7 +76,7 @@ int Transport::listen_on(const sockaddr* address) {
   if (failure == 0) {
     failure = uv_listen(reinterpret_cast<uv_stream_t*>(listener), kBacklog,
                         [](uv_stream_t* stream, int status) {
-                          auto* const self = static_cast<Transport*>(stream->data);
+                          auto* const self = static_cast<PeerTransport*>(stream->data);
                           if (status == 0) self->on_connection(stream);
                         });
   }
@@ -86,7 +86,7 @@ int Transport::listen_on(const sockaddr* address) {
   return failure;
 }
 
-void Transport::on_connection(uv_stream_t* listener) {
+void PeerTransport::on_connection(uv_stream_t* listener) {
   close_oldest_client();
   Handshake& handshake = start(Side::accepting, [this](Handshake::Outcome outcome) {
     if (outcome.channel == nullptr) return;
@@ -102,14 +102,15 @@ void Transport::on_connection(uv_stream_t* listener) {
 
 // Makes room for another client. A coordinator needs only milliseconds for its handshake, so the
 // oldest client is unlikely to be a coordinator.
-void Transport::close_oldest_client() {
+void PeerTransport::close_oldest_client() {
   const auto is_unknown = [](const auto& handshake) { return handshake->awaits_client(); };
   if (std::ranges::count_if(handshakes_, is_unknown) < kMaxUnknownClients) return;
   (*std::ranges::find_if(handshakes_, is_unknown))->cancel();
 }
 
 // Returns C-Raft's end of a new relay, or null if the system cannot create the socket pair.
-uv_stream_t* Transport::start_relay(std::unique_ptr<Channel> channel, const std::string& peer_id) {
+uv_stream_t* PeerTransport::start_relay(std::unique_ptr<Channel> channel,
+                                        const std::string& peer_id) {
   auto pair = make_stream_pair(*context_.loop);
   if (!pair) {
     base::log_warning("Raft connection with {}: {}", peer_id, pair.error().message);
@@ -127,7 +128,7 @@ uv_stream_t* Transport::start_relay(std::unique_ptr<Channel> channel, const std:
   return pair->second.release();
 }
 
-int Transport::connect(raft_uv_connect* request, const char* address, raft_uv_connect_cb done) {
+int PeerTransport::connect(raft_uv_connect* request, const char* address, raft_uv_connect_cb done) {
   if (closing_) return RAFT_CANCELED;
   const auto peer = decode_address(address);
   if (!peer) return RAFT_INVALID;
@@ -142,19 +143,19 @@ int Transport::connect(raft_uv_connect* request, const char* address, raft_uv_co
   return 0;
 }
 
-Handshake& Transport::start(Side side, Handshake::Done done) {
+Handshake& PeerTransport::start(Side side, Handshake::Done done) {
   return *handshakes_.emplace_back(
       std::make_unique<Handshake>(context_, side, std::move(done),
                                   [this](Handshake* handshake) { remove_handshake(handshake); }));
 }
 
-void Transport::remove_handshake(Handshake* handshake) {
+void PeerTransport::remove_handshake(Handshake* handshake) {
   handshakes_.remove_if(
       [&](const std::unique_ptr<Handshake>& entry) { return entry.get() == handshake; });
   maybe_closed();
 }
 
-void Transport::close(std::function<void()> closed) {
+void PeerTransport::close(std::function<void()> closed) {
   ZKP_ASSERT(!closing_);
   closing_ = true;
   closed_ = std::move(closed);
@@ -162,7 +163,7 @@ void Transport::close(std::function<void()> closed) {
     auto* const handle = reinterpret_cast<uv_handle_t*>(&listener);
     if (uv_is_closing(handle) != 0) continue;
     uv_close(handle, [](uv_handle_t* closing) {
-      auto* const self = static_cast<Transport*>(closing->data);
+      auto* const self = static_cast<PeerTransport*>(closing->data);
       --self->open_listeners_;
       self->maybe_closed();
     });
@@ -172,7 +173,7 @@ void Transport::close(std::function<void()> closed) {
   maybe_closed();
 }
 
-void Transport::maybe_closed() {
+void PeerTransport::maybe_closed() {
   if (!closing_ || open_listeners_ > 0 || !handshakes_.empty() || !closed_) return;
   std::exchange(closed_, nullptr)();
 }

@@ -13,11 +13,11 @@ namespace zkp::cluster::consensus::raft {
 // Creates connections for C-Raft. Each begins with a Handshake, and then a Relay connects it with
 // C-Raft, which either only sends or only receives on it. Only the loop's thread may use the
 // transport. It must outlive the loop's last run.
-class Transport {
+class PeerTransport {
  public:
-  explicit Transport(HandshakeContext context);
-  Transport(const Transport&) = delete;
-  Transport& operator=(const Transport&) = delete;
+  explicit PeerTransport(HandshakeContext context);
+  PeerTransport(const PeerTransport&) = delete;
+  PeerTransport& operator=(const PeerTransport&) = delete;
 
   // Listens on all addresses of host:port. Connections are rejected until Raft has started.
   base::Status listen(const std::string& address);
@@ -28,8 +28,8 @@ class Transport {
   [[nodiscard]] bool is_closing() const { return closing_; }
 
  private:
-  static Transport& self_of(raft_uv_transport* transport) {
-    return *static_cast<Transport*>(transport->impl);
+  static PeerTransport& self_of(raft_uv_transport* transport) {
+    return *static_cast<PeerTransport*>(transport->impl);
   }
   int listen_on(const sockaddr* address);
   void on_connection(uv_stream_t* listener);

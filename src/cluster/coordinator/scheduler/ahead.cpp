@@ -47,7 +47,7 @@ const Queues::Queue* Scheduler::assign_one_ahead() {
 void Scheduler::recall_late_attempts() {
   for (auto& [task, flight] : flights_) {
     if (flight.phase != Phase::assigned || !flight.is_queued || flight.is_recalled) continue;
-    const Worker* worker = workers_.find(flight.worker);
+    const KnownWorker* worker = workers_.find(flight.worker);
     if (worker == nullptr || !worker->connected) continue;
     const base::Duration waited = lease_now_ - flight.slot_since;
     if (waited <= worker->last_short_task + kQueueTolerance) continue;

@@ -31,7 +31,7 @@ struct Describe {
   std::string operator()(const Verify& e) const {
     return fmt::format("verify {} {}", text(e.ref), e.worker.value);
   }
-  std::string operator()(const Release& e) const {
+  std::string operator()(const Requeue& e) const {
     return fmt::format("release {} not-before {} floor {} {}", text(e.ref),
                        base::to_unix_ms(e.not_before), e.memory_floor_bytes,
                        e.failure   ? text(*e.failure)

@@ -39,17 +39,17 @@ struct ReportProgress {  // This effect has no answer, and may be skipped.
 struct Verify {  // Completes the task if the proof is valid. ProofVerified then answers.
   WorkerId worker;
   AttemptRef ref;
-  task::Proof proof;
+  task::JsonProof proof;
   std::optional<task::Stages> stages = {};
 };
-struct Release {  // Makes the task pending again. AttemptEnded answers.
+struct Requeue {  // Makes the task pending again. AttemptClosed answers.
   AttemptRef ref;
   base::Time not_before{};
   std::optional<task::Failure> failure;  // The attempt's failure, if it had one.
   std::uint64_t memory_floor_bytes = 0;  // The task's next worker must have more memory than this.
   bool is_loss = false;                  // The worker was lost while it ran the attempt.
 };
-struct Fail {  // Fails the task for good. AttemptEnded answers.
+struct Fail {  // Fails the task for good. AttemptClosed answers.
   AttemptRef ref;
   task::Failure failure;
 };
@@ -127,7 +127,7 @@ struct ConditionChanged {
 };
 
 using Effect =
-    std::variant<ReadQueues, ListInFlight, Claim, RecordStart, ReportProgress, Verify, Release,
+    std::variant<ReadQueues, ListInFlight, Claim, RecordStart, ReportProgress, Verify, Requeue,
                  Fail, Survey, FailOverdue, PublishSetup, FailCircuit, RemoveFinished, Welcome,
                  SendAssign, SendCancel, SendRecall, SendAck, SendSetup, SendCancelSetup, SendDrain,
                  Disconnect, Quarantined, ConditionChanged>;

@@ -71,7 +71,7 @@ void Scheduler::set_phase(Flight& flight, Phase phase) {
 }
 
 bool Scheduler::connected(const WorkerId& worker) {
-  const Worker* found = workers_.find(worker);
+  const KnownWorker* found = workers_.find(worker);
   return found != nullptr && found->connected;
 }
 
@@ -121,7 +121,7 @@ void Scheduler::release(Flight& flight, base::Time not_before,
                         std::optional<task::Failure> failure) {
   if (is_being_claimed(flight.phase)) return set_phase(flight, Phase::given_up);
   end(flight);
-  emit(Release{flight.ref, not_before, std::move(failure), flight.memory_floor_bytes});
+  emit(Requeue{flight.ref, not_before, std::move(failure), flight.memory_floor_bytes});
 }
 
 void Scheduler::fail(Flight& flight, task::Failure failure) {
@@ -133,7 +133,7 @@ void Scheduler::fail(Flight& flight, task::Failure failure) {
 // Handles a reported failure, which counts towards the task's limit unless the worker declined.
 void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
   if (failure.code == task::FailureCode::declined) return end_declined(flight, std::move(failure));
-  if (Worker* worker = workers_.find(flight.worker)) worker->counts.failed += 1;
+  if (KnownWorker* worker = workers_.find(flight.worker)) worker->counts.failed += 1;
   if (!is_retryable(failure.code)) {
     fail(flight, std::move(failure));
     return;
@@ -146,7 +146,7 @@ void Scheduler::end_with_failure(Flight& flight, task::Failure failure) {
     return;
   }
   if (failure.code == task::FailureCode::out_of_memory) {
-    const Worker* worker = workers_.find(flight.worker);
+    const KnownWorker* worker = workers_.find(flight.worker);
     const std::uint64_t worker_memory_bytes = worker == nullptr ? 0 : worker->memory_bytes;
     flight.memory_floor_bytes = std::max(flight.memory_floor_bytes, worker_memory_bytes);
   }
@@ -159,7 +159,7 @@ void Scheduler::end_declined(Flight& flight, task::Failure failure) {
   const base::Duration pause = attempts < kManyAttempts
                                    ? task::back_off(static_cast<int>(attempts), random_.next_u64())
                                    : kPauseAfterManyAttempts;
-  if (Worker* worker = workers_.find(flight.worker)) {
+  if (KnownWorker* worker = workers_.find(flight.worker)) {
     worker->counts.declined += 1;
     worker->vitals.note_decline(flight.key_digest, pause, lease_now_);
   }
@@ -179,7 +179,7 @@ void Scheduler::lose(Flight& flight, bool has_lost_worker) {
                                      flight.losses + 1, flight.worker.value)});
   }
   end(flight);
-  emit(Release{flight.ref, not_before, std::nullopt, flight.memory_floor_bytes, true});
+  emit(Requeue{flight.ref, not_before, std::nullopt, flight.memory_floor_bytes, true});
 }
 
 void Scheduler::lose_worker(const WorkerId& worker) {
@@ -191,7 +191,7 @@ void Scheduler::lose_worker(const WorkerId& worker) {
 }
 
 void Scheduler::quarantine(const WorkerId& worker, const std::string& reason) {
-  Worker* found = workers_.find(worker);
+  KnownWorker* found = workers_.find(worker);
   if (found == nullptr || workers_.health(*found, lease_now_) == Health::quarantined) return;
   if (workers_.may_quarantine(worker)) {
     found->record.quarantined = true;

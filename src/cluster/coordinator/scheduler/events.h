@@ -28,13 +28,13 @@ using task::WorkerId;
 // --- from the store -------------------------------------------------------------------------
 
 // The state of a worker that the coordinators replicate. It survives a change of leader.
-struct WorkerRecord {
+struct WorkerStanding {
   bool draining = false;     // An operator drained the worker, and it has not left yet.
   bool quarantined = false;  // The worker sent a wrong proof or key.
   std::string reason;        // The reason for the quarantine.
-  friend bool operator==(const WorkerRecord&, const WorkerRecord&) = default;
+  friend bool operator==(const WorkerStanding&, const WorkerStanding&) = default;
 };
-using WorkerRecords = std::map<WorkerId, WorkerRecord>;
+using WorkerRecords = std::map<WorkerId, WorkerStanding>;
 
 // A task that is assigned or running, with the key and memory that its proof needs. These keep
 // their defaults if the circuit could not be read.
@@ -71,7 +71,7 @@ struct Claimed {
   // The message with the task's encrypted inputs. The scheduler only passes it on to SendAssign.
   std::shared_ptr<v1::Instruction> instruction;
 };
-struct AttemptEnded {
+struct AttemptClosed {
   AttemptRef ref;
 };
 struct ProofVerified {
@@ -140,7 +140,7 @@ struct ReleaseRequested {  // The event ends the quarantine of a known worker.
 // The time that next_tick() returned has come.
 struct Tick {};
 
-using Event = std::variant<TookOver, QueuesRead, Claimed, InFlightListed, ListFailed, AttemptEnded,
+using Event = std::variant<TookOver, QueuesRead, Claimed, InFlightListed, ListFailed, AttemptClosed,
                            ProofVerified, Surveyed, OverdueFailed, SetupChecked, CircuitFailed,
                            FinishedRemoved, TaskSubmitted, TaskEnded, CircuitChanged, WorkerJoined,
                            WorkerLeft, WorkerDraining, Heartbeat, AttemptStarted, AttemptReturned,

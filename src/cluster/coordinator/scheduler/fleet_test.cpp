@@ -140,7 +140,7 @@ TEST(Fleet, ATaskThatCompletesDuringAComparisonWithTheStoreIsNotReleased) {
   world.feed(AttemptSucceeded{{"w1"}, TestWorld::ref(number, 1), {}});
   settle_all_but<ListInFlight>(world);
   world.feed(InFlightListed{{listed}});
-  EXPECT_EQ(count_calls<Release>(world), 0);
+  EXPECT_EQ(count_calls<Requeue>(world), 0);
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ constexpr std::size_t kAlwaysChecked = 32, kCheckedPerEvent = 2;
 
 }  // namespace
 
-Scheduler::Scheduler(const Options& options)
+Scheduler::Scheduler(const Policy& options)
     : options_(options),
       random_(options.seed),
       workers_({.heartbeat = options.heartbeat,
@@ -235,7 +235,7 @@ void Scheduler::handle(ProofVerified& event) {
       flight != nullptr && flight->phase == Phase::verifying && flight->worker == event.worker;
   switch (event.verdict) {
     case Verdict::completed:
-      if (Worker* worker = workers_.find(event.worker)) worker->counts.completed += 1;
+      if (KnownWorker* worker = workers_.find(event.worker)) worker->counts.completed += 1;
       if (flight != nullptr) workers_.note_key(event.worker, flight->key_digest);
       withdraw(event.ref.task);
       return;

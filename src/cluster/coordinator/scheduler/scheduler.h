@@ -19,7 +19,7 @@
 
 namespace zkp::cluster::coordinator::scheduler {
 
-struct Options {
+struct Policy {
   base::Duration heartbeat = std::chrono::seconds(2);
   int heartbeats_missed = 3;  // A lease ends after this many missed heartbeats.
   // The store is read this often, to make up for lost notifications. Many queues make it rarer.
@@ -91,7 +91,7 @@ struct WorkerView {
 //  9. The next tick is in the future, and at most half a heartbeat away.
 class Scheduler {
  public:
-  explicit Scheduler(const Options& options);
+  explicit Scheduler(const Policy& options);
 
   // `now` may jump in either direction without costing a worker its lease.
   Effects on(Event event, base::Time now);
@@ -172,7 +172,7 @@ class Scheduler {
   void handle(QueuesRead& event);
   void handle(InFlightListed& event);
   void handle(ListFailed& event);
-  void handle(AttemptEnded& event);
+  void handle(AttemptClosed& event);
   void handle(ProofVerified& event);
   void handle(Surveyed& event);
   void handle(OverdueFailed& event);
@@ -259,7 +259,7 @@ class Scheduler {
     if (connected(worker)) emit(std::move(message));
   }
 
-  const Options options_;
+  const Policy options_;
   base::SeededRandom random_;
   Effects effects_;
   Counters counters_;

@@ -288,7 +288,7 @@ TEST(Timings, ComparesOnlyLikeWithLike) {
   Timings timings;
   const TaskKind kind = kind_of({}, "key");
   const auto ratio = [&](const TaskKind& of, const Timings::Sample& sample) {
-    return timings.add(of, sample, 0s).value_or(Comparison{.ratio = 0}).ratio;
+    return timings.add(of, sample, 0s).value_or(TimeRatio{.ratio = 0}).ratio;
   };
   EXPECT_EQ(ratio(kind, {{"w1"}, 100ms, {.proof = 100ms}}), 0);
   EXPECT_EQ(ratio(kind, {{"w2"}, 9'100ms, {.key = 9s, .proof = 100ms}}), 1) << "a download";

@@ -29,7 +29,7 @@ base::Duration idle_time_of(const Heartbeat& heartbeat, const AttemptRef& ref) {
 }  // namespace
 
 void Scheduler::check_progress(const Heartbeat& event) {
-  Worker* worker = workers_.find(event.worker);
+  KnownWorker* worker = workers_.find(event.worker);
   if (worker == nullptr || !worker->connected) return;
   bool has_stalled_attempt = check_strays(event);
   for (const auto& [ref, idle] : event.idle) {

@@ -21,7 +21,7 @@ class TestWorld {
     std::string proof_system = statement::kGroth16;
   };
 
-  explicit TestWorld(const Options& options = {}) : scheduler_(options) {}
+  explicit TestWorld(const Policy& options = {}) : scheduler_(options) {}
 
   static TaskId id(int number);
   static std::string short_text(std::string text);

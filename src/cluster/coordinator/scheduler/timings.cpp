@@ -25,8 +25,8 @@ TaskKind kind_of(const task::Task& task, const std::string& key_digest) {
   return {task.project, key_digest, task.statement.inputs, task.has_upload ? -1 : size_class};
 }
 
-std::optional<Comparison> Timings::add(const TaskKind& kind, const Sample& sample,
-                                       LeaseTime lease_now) {
+std::optional<TimeRatio> Timings::add(const TaskKind& kind, const Sample& sample,
+                                      LeaseTime lease_now) {
   const task::Stages& stages = sample.stages;
   const auto loading = sample.had_key ? task::Stages::Duration(0) : stages.key + stages.program;
   const auto busy = std::max(sample.elapsed - stages.queue - loading, task::Stages::Duration(0));
@@ -64,8 +64,8 @@ std::optional<Comparison> Timings::add(const TaskKind& kind, const Sample& sampl
 
 // Each other worker stands for the slowest of its latest attempts, because inputs vary. Of those
 // workers, the one at the lower quartile is the standard.
-std::optional<Comparison> Timings::compare(const OfKind& kind, const WorkerId& worker,
-                                           const Measured& own) {
+std::optional<TimeRatio> Timings::compare(const OfKind& kind, const WorkerId& worker,
+                                          const Measured& own) {
   std::vector<std::pair<double, LeaseTime>> standards;
   for (const OfWorker& other : kind.workers) {
     if (other.worker == worker) continue;
@@ -84,7 +84,7 @@ std::optional<Comparison> Timings::compare(const OfKind& kind, const WorkerId& w
   if (standards.empty()) return std::nullopt;
   std::ranges::sort(standards);
   const auto& [ms, at] = standards[(standards.size() - 1) / 4];
-  return Comparison{.ratio = (own.ms + kNoiseMs) / (ms + kNoiseMs), .standard_at = at};
+  return TimeRatio{.ratio = (own.ms + kNoiseMs) / (ms + kNoiseMs), .standard_at = at};
 }
 
 void Timings::note_claim(const TaskKind& kind, const WorkerId& worker) {

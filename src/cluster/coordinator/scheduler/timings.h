@@ -33,7 +33,7 @@ class Timings {
     std::size_t load = 1;  // The number of attempts that shared the worker's cores.
   };
   // Records the attempt. Returns nothing if no other worker has run a comparable one.
-  std::optional<Comparison> add(const TaskKind& kind, const Sample& sample, LeaseTime lease_now);
+  std::optional<TimeRatio> add(const TaskKind& kind, const Sample& sample, LeaseTime lease_now);
   void note_claim(const TaskKind& kind, const WorkerId& worker);
   // Forgets the times that are too old to say anything.
   void expire(LeaseTime lease_now);
@@ -64,8 +64,8 @@ class Timings {
     std::size_t streak_tasks = 0;
     base::Duration streak_time{0};
   };
-  static std::optional<Comparison> compare(const OfKind& kind, const WorkerId& worker,
-                                           const Measured& own);
+  static std::optional<TimeRatio> compare(const OfKind& kind, const WorkerId& worker,
+                                          const Measured& own);
 
   std::map<TaskKind, OfKind> kinds_;
 };

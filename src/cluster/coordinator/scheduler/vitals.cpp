@@ -63,7 +63,7 @@ void Vitals::note_decline(const std::string& key_digest, base::Duration pause,
 
 // Only a standard that was measured after the first suspicion can make a worker slow. Otherwise the
 // tasks may have become harder, or the leader slower, for all workers.
-void Vitals::note_comparison(const Comparison& comparison, LeaseTime lease_now) {
+void Vitals::note_comparison(const TimeRatio& comparison, LeaseTime lease_now) {
   if (ratios_.size() == kMaxRatios) ratios_.erase(ratios_.begin());
   ratios_.push_back(comparison.ratio);
   compared_at_ = lease_now;

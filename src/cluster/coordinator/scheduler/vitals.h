@@ -24,7 +24,7 @@ enum class Condition : std::uint8_t {
 const char* name_of(Condition condition);
 
 // An attempt's time, divided by the time that other workers need for such a task.
-struct Comparison {
+struct TimeRatio {
   double ratio = 1;
   LeaseTime standard_at{};  // When the others' time was measured.
 };
@@ -47,7 +47,7 @@ class Vitals {
   void note_result(const std::string& key_digest);
   // `pause` is the time until the task is offered again.
   void note_decline(const std::string& key_digest, base::Duration pause, LeaseTime lease_now);
-  void note_comparison(const Comparison& comparison, LeaseTime lease_now);
+  void note_comparison(const TimeRatio& comparison, LeaseTime lease_now);
   void expire(LeaseTime lease_now);
 
   [[nodiscard]] Condition condition() const;

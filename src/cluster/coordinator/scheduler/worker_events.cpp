@@ -73,7 +73,7 @@ void Scheduler::handle(WorkerJoined& event) {
 // Leases continue, so a worker whose connection broke can return to its attempts. A draining worker
 // has left for good. If it connects again, it is treated as a new worker.
 void Scheduler::handle(WorkerLeft& event) {
-  Worker* worker = workers_.find(event.worker);
+  KnownWorker* worker = workers_.find(event.worker);
   if (worker == nullptr || !worker->connected) return;
   worker->connected = false;
   if (!worker->draining) return;
@@ -85,18 +85,18 @@ void Scheduler::handle(WorkerLeft& event) {
 
 void Scheduler::handle(WorkerDraining& event) {
   workers_.heard(event.worker, lease_now_, now_);
-  if (Worker* worker = workers_.find(event.worker)) worker->draining = true;
+  if (KnownWorker* worker = workers_.find(event.worker)) worker->draining = true;
 }
 
 void Scheduler::handle(DrainRequested& event) {
-  Worker* worker = workers_.find(event.worker);
+  KnownWorker* worker = workers_.find(event.worker);
   if (worker == nullptr || !worker->alive) return;
   worker->draining = worker->record.draining = true;
   send_if_connected(event.worker, SendDrain{event.worker});
 }
 
 void Scheduler::handle(ReleaseRequested& event) {
-  Worker* worker = workers_.find(event.worker);
+  KnownWorker* worker = workers_.find(event.worker);
   if (worker == nullptr) return;
   worker->record.quarantined = false;
   worker->record.reason = "";
@@ -121,7 +121,8 @@ void Scheduler::handle(Heartbeat& event) {
   if (!report.progress.empty()) emit(std::move(report));
   setups_.on_heartbeat(event, lease_now_, effects_);
   check_progress(event);
-  if (Worker* worker = workers_.find(event.worker)) worker->keys_in_memory = event.keys_in_memory;
+  if (KnownWorker* worker = workers_.find(event.worker))
+    worker->keys_in_memory = event.keys_in_memory;
 }
 
 void Scheduler::handle(AttemptStarted& event) {
@@ -139,7 +140,7 @@ void Scheduler::handle(AttemptStarted& event) {
 }
 
 void Scheduler::note_sent(Flight& flight) {
-  const Worker& worker = *workers_.find(flight.worker);
+  const KnownWorker& worker = *workers_.find(flight.worker);
   const std::span keys(worker.loaded_keys);
   const auto latest = keys.last(std::min(keys.size(), kKeysSurelyLoaded));
   flight.sent_at = lease_now_;
@@ -150,7 +151,7 @@ void Scheduler::note_sent(Flight& flight) {
 // Compares the attempt's time with other workers'. That is not fair while a setup shares the cores,
 // or if the time for an upload cannot be told from that for the key.
 void Scheduler::note_success(const Flight& flight, const std::optional<task::Stages>& stages) {
-  Worker* worker = workers_.find(flight.worker);
+  KnownWorker* worker = workers_.find(flight.worker);
   if (worker == nullptr) return;
   worker->vitals.note_result(flight.key_digest);
   if (!stages || !flight.sent_at || (flight.has_upload && !flight.had_key)) return;
@@ -198,7 +199,7 @@ void Scheduler::handle(AttemptFailed& event) {
   workers_.heard(event.worker, lease_now_, now_);
   forget_stray(event.ref, event.worker);
   if (Flight* flight = find_at_worker(event.ref, event.worker)) {
-    Worker* worker = workers_.find(event.worker);
+    KnownWorker* worker = workers_.find(event.worker);
     if (worker != nullptr && event.failure.code != task::FailureCode::declined) {
       worker->vitals.note_result(flight->key_digest);
     }

@@ -23,36 +23,36 @@ constexpr std::uint64_t kTasksBetweenProbes = 10, kTasksBetweenUrgentProbes = 3;
 // A probe does not make a worker load a key whose proof needs more memory than this.
 constexpr std::uint64_t kMaxProbeLoadBytes = 256 << 20;
 
-std::uint64_t free_bytes_of(const Worker& worker) {
+std::uint64_t free_bytes_of(const KnownWorker& worker) {
   return worker.memory_bytes - std::min(worker.used_bytes, worker.memory_bytes);
 }
 
-bool has_key(const Worker& worker, std::string_view digest) {
+bool has_key(const KnownWorker& worker, std::string_view digest) {
   return !digest.empty() &&
          std::ranges::find(worker.loaded_keys, digest) != worker.loaded_keys.end();
 }
 
-std::size_t free_slots_of(const Worker& worker) {
+std::size_t free_slots_of(const KnownWorker& worker) {
   return worker.slots > worker.used ? worker.slots - worker.used : 0;
 }
 
-bool lives_with_free_slot(const Worker& worker) {
+bool lives_with_free_slot(const KnownWorker& worker) {
   return worker.alive && free_slots_of(worker) > 0;
 }
 
 // Returns how many more tasks may wait at the worker: one for every two slots.
-std::size_t room_ahead_of(const Worker& worker) {
+std::size_t room_ahead_of(const KnownWorker& worker) {
   if (!worker.alive || !worker.short_tasks_until || worker.used < worker.slots) return 0;
   const std::size_t max = worker.slots + (worker.slots + 1) / 2;
   return max - std::min(worker.used, max);
 }
 
-void note_start(Worker& worker, LeaseTime lease_now) {
+void note_start(KnownWorker& worker, LeaseTime lease_now) {
   worker.starts.push_back(lease_now);
   if (worker.starts.size() > worker.slots) worker.starts.pop_front();
 }
 
-bool has_memory_for(const Worker& worker, const Need& need) {
+bool has_memory_for(const KnownWorker& worker, const Need& need) {
   const std::uint64_t extra_bytes = worker.used > 0 ? need.extra_memory_bytes : 0;
   return worker.used_bytes < kAllMemory && free_bytes_of(worker) >= need.memory_bytes + extra_bytes;
 }
@@ -114,11 +114,11 @@ bool Workers::make_room() {
 void Workers::restore(const WorkerRecords& records, LeaseTime lease_now, base::Time now) {
   for (const auto& [id, record] : records) {
     if (!make_room()) return;
-    workers_[id] = Worker{.heard = lease_now,
-                          .last_heard = now,
-                          .alive = true,
-                          .draining = record.draining,
-                          .record = record};
+    workers_[id] = KnownWorker{.heard = lease_now,
+                               .last_heard = now,
+                               .alive = true,
+                               .draining = record.draining,
+                               .record = record};
   }
 }
 
@@ -134,47 +134,47 @@ bool Workers::join(const WorkerJoined& event, LeaseTime lease_now, base::Time no
   if (!workers_.contains(event.worker) && !make_room()) return false;
   abilities_.reset();
   workers_.try_emplace(event.worker);
-  change(event.worker, [&](Worker& worker) {
+  change(event.worker, [&](KnownWorker& worker) {
     WorkerRecord record = std::move(worker.record);
     Vitals vitals = worker.process_id == event.process_id ? std::move(worker.vitals) : Vitals();
-    worker = Worker{.version = event.version,
-                    .kernels = event.kernels,
-                    .slots = event.slots,
-                    .memory_bytes = event.memory_bytes,
-                    .proof_systems = event.proof_systems,
-                    .heard = lease_now,
-                    .last_heard = now,
-                    .alive = true,
-                    .connected = true,
-                    .draining = event.draining || record.draining,
-                    .record = std::move(record),
-                    .suspended_until = worker.suspended_until,
-                    .suspensions = worker.suspensions,
-                    .process_id = event.process_id,
-                    .counts = worker.counts,
-                    .vitals = std::move(vitals),
-                    .logged_condition = worker.logged_condition,
-                    .claimed_at = worker.claimed_at,
-                    .claim_number = worker.claim_number};
+    worker = KnownWorker{.version = event.version,
+                         .kernels = event.kernels,
+                         .slots = event.slots,
+                         .memory_bytes = event.memory_bytes,
+                         .proof_systems = event.proof_systems,
+                         .heard = lease_now,
+                         .last_heard = now,
+                         .alive = true,
+                         .connected = true,
+                         .draining = event.draining || record.draining,
+                         .record = std::move(record),
+                         .suspended_until = worker.suspended_until,
+                         .suspensions = worker.suspensions,
+                         .process_id = event.process_id,
+                         .counts = worker.counts,
+                         .vitals = std::move(vitals),
+                         .logged_condition = worker.logged_condition,
+                         .claimed_at = worker.claimed_at,
+                         .claim_number = worker.claim_number};
   });
   for (const std::string& digest : event.loaded_keys) note_key(event.worker, digest);
   return true;
 }
 
-Worker* Workers::find(const WorkerId& id) {
+KnownWorker* Workers::find(const WorkerId& id) {
   const auto found = workers_.find(id);
   return found == workers_.end() ? nullptr : &found->second;
 }
 
 void Workers::heard(const WorkerId& id, LeaseTime lease_now, base::Time now) {
-  Worker* worker = find(id);
+  KnownWorker* worker = find(id);
   if (worker == nullptr || !worker->connected) return;
   worker->heard = lease_now;
   worker->last_heard = now;
 }
 
 void Workers::note_key(const WorkerId& id, const std::string& key_digest) {
-  Worker* worker = find(id);
+  KnownWorker* worker = find(id);
   if (worker == nullptr || key_digest.empty()) return;
   std::erase(worker->loaded_keys, key_digest);
   if (worker->loaded_keys.size() == kMaxKeys)
@@ -183,14 +183,14 @@ void Workers::note_key(const WorkerId& id, const std::string& key_digest) {
 }
 
 void Workers::take_slot(const WorkerId& id, std::uint64_t memory_bytes) {
-  change(id, [&](Worker& worker) {
+  change(id, [&](KnownWorker& worker) {
     worker.used += 1;
     worker.used_bytes += memory_bytes;
   });
 }
 
 void Workers::free_slot(const WorkerId& id, std::uint64_t memory_bytes) {
-  change(id, [&](Worker& worker) {
+  change(id, [&](KnownWorker& worker) {
     if (worker.used == 0) return;
     worker.used -= 1;
     worker.used_bytes -= memory_bytes;
@@ -199,7 +199,7 @@ void Workers::free_slot(const WorkerId& id, std::uint64_t memory_bytes) {
 
 void Workers::note_claim(const WorkerId& id, std::optional<base::Duration> duration,
                          LeaseTime lease_now) {
-  Worker& worker = workers_.at(id);
+  KnownWorker& worker = workers_.at(id);
   const bool is_probe = is_due_for_probe(worker, lease_now);
   worker.claim_number = ++claims_;
   if (is_probe) last_probe_ = claims_;
@@ -210,7 +210,7 @@ void Workers::note_claim(const WorkerId& id, std::optional<base::Duration> durat
 
 void Workers::note_duration(const WorkerId& id, base::Duration duration, LeaseTime lease_now) {
   if (duration > kMaxShortTask) return;
-  change(id, [&](Worker& worker) {
+  change(id, [&](KnownWorker& worker) {
     if (worker.used > worker.slots) note_start(worker, lease_now);
     worker.last_short_task = duration;
     worker.short_tasks_until = lease_now + duration + std::chrono::milliseconds(100);
@@ -218,12 +218,12 @@ void Workers::note_duration(const WorkerId& id, base::Duration duration, LeaseTi
 }
 
 void Workers::end_short_tasks(const WorkerId& id) {
-  change(id, [](Worker& worker) { worker.short_tasks_until.reset(); });
+  change(id, [](KnownWorker& worker) { worker.short_tasks_until.reset(); });
 }
 
 void Workers::lose(const WorkerId& id) {
   abilities_.reset();
-  change(id, [](Worker& worker) { worker.alive = worker.connected = false; });
+  change(id, [](KnownWorker& worker) { worker.alive = worker.connected = false; });
 }
 
 bool Workers::may_quarantine(const WorkerId& id) const {
@@ -241,7 +241,7 @@ bool Workers::may_quarantine(const WorkerId& id) const {
 
 std::vector<WorkerId> Workers::expire(LeaseTime lease_now) {
   std::erase_if(workers_, [&](const auto& entry) {
-    const Worker& worker = entry.second;
+    const KnownWorker& worker = entry.second;
     return !worker.alive && !worker.record.quarantined && lease_now - worker.heard > kDeadRetention;
   });
   std::vector<WorkerId> expired;
@@ -264,18 +264,18 @@ std::vector<WorkerId> Workers::review(LeaseTime lease_now) {
   return changed;
 }
 
-Health Workers::health(const Worker& worker, LeaseTime lease_now) const {
+Health Workers::health(const KnownWorker& worker, LeaseTime lease_now) const {
   if (!worker.alive) return Health::dead;
   if (worker.record.quarantined || lease_now < worker.suspended_until) return Health::quarantined;
   if (worker.draining) return Health::draining;
   return is_heard(worker, lease_now) ? Health::active : Health::suspect;
 }
 
-bool Workers::is_heard(const Worker& worker, LeaseTime lease_now) const {
+bool Workers::is_heard(const KnownWorker& worker, LeaseTime lease_now) const {
   return worker.connected && lease_now - worker.heard <= 2 * options_.heartbeat;
 }
 
-bool Workers::can_run(const Worker& worker, const Need& need, LeaseTime lease_now) const {
+bool Workers::can_run(const KnownWorker& worker, const Need& need, LeaseTime lease_now) const {
   if (worker.memory_bytes < task::min_memory_bytes(need.memory_bytes, need.memory_floor_bytes)) {
     return false;
   }
@@ -307,7 +307,7 @@ bool Workers::has_substitute(const Need& need, LeaseTime lease_now) const {
   });
 }
 
-bool Workers::is_due_for_probe(const Worker& worker, LeaseTime lease_now) const {
+bool Workers::is_due_for_probe(const KnownWorker& worker, LeaseTime lease_now) const {
   const std::optional<base::Duration> interval = worker.vitals.probe_interval();
   if (!interval || worker.used > 0 || lease_now - worker.claimed_at < *interval) return false;
   return claims_ - std::max(last_probe_, worker.claim_number) >=
@@ -321,7 +321,7 @@ const WorkerId* Workers::choose_for_probe(const Need& need, const Reserved& rese
   for (const WorkerId& id : to_probe_) {
     const auto found = workers_.find(id);
     if (found == workers_.end()) continue;
-    const Worker& worker = found->second;
+    const KnownWorker& worker = found->second;
     if (!is_due_for_probe(worker, lease_now) || reserved.contains(&worker)) continue;
     if (!can_run(worker, need, lease_now)) continue;
     if (need.memory_bytes > kMaxProbeLoadBytes && !has_key(worker, need.key_digest)) continue;
@@ -356,7 +356,7 @@ const WorkerId* Workers::choose(const Need& need, const Reserved& reserved,
   return best;
 }
 
-bool Workers::takes_tasks_ahead(const Worker& worker, LeaseTime lease_now) const {
+bool Workers::takes_tasks_ahead(const KnownWorker& worker, LeaseTime lease_now) const {
   return lease_now <= *worker.short_tasks_until && worker.vitals.handicap() == 0 &&
          health(worker, lease_now) == Health::active;
 }
@@ -366,7 +366,7 @@ bool Workers::takes_tasks_ahead(const Worker& worker, LeaseTime lease_now) const
 std::optional<LeaseTime> Workers::ahead_due_at(LeaseTime lease_now) const {
   std::optional<LeaseTime> first;
   for (const Entry* entry : with_room_ahead_) {
-    const Worker& worker = entry->second;
+    const KnownWorker& worker = entry->second;
     if (!takes_tasks_ahead(worker, lease_now)) continue;
     const std::size_t waiting = worker.used - worker.slots;
     if (worker.starts.size() < worker.slots) return lease_now;
@@ -391,7 +391,7 @@ const WorkerId* Workers::choose_ahead(const Need& need, bool may_wait,
                                       std::vector<const WorkerId*>& candidates,
                                       LeaseTime lease_now) const {
   for (const WorkerId* id : candidates) {
-    const Worker& worker = workers_.at(*id);
+    const KnownWorker& worker = workers_.at(*id);
     if (may_wait && need.duration && worker.last_short_task <= 3 * *need.duration &&
         *id != need.previous_worker && has_memory_for(worker, need) &&
         can_run(worker, need, lease_now)) {
@@ -422,7 +422,7 @@ void Workers::avoid(const Need& need, LeaseTime lease_now) {
   const auto is_other = [&](const auto& entry) {
     return entry.first != need.previous_worker && can_run(entry.second, need, lease_now);
   };
-  Worker* worker = find(need.previous_worker);
+  KnownWorker* worker = find(need.previous_worker);
   if (worker == nullptr || std::ranges::none_of(workers_, is_other)) return;
   std::erase_if(worker->avoided_until,
                 [&](const auto& entry) { return entry.second <= lease_now; });

@@ -22,7 +22,7 @@ enum class Health {
 };
 const char* name_of(Health health);
 
-struct Worker {
+struct KnownWorker {
   std::string version, kernels;
   // Only Workers may change these, `alive` and `short_tasks_until`. Tasks that are assigned ahead
   // make `used` exceed `slots`.
@@ -92,7 +92,7 @@ class Workers {
   // counts, and its vitals unless it has restarted.
   bool join(const WorkerJoined& event, LeaseTime lease_now, base::Time now);
   // Returns null if the worker is unknown.
-  Worker* find(const WorkerId& id);
+  KnownWorker* find(const WorkerId& id);
   // Renews the lease of a connected worker, because a message has come from it.
   void heard(const WorkerId& id, LeaseTime lease_now, base::Time now);
   // Records that the worker has this key in memory.
@@ -118,7 +118,7 @@ class Workers {
   // Drops old evidence about the workers. Returns those whose condition has changed since the last call.
   std::vector<WorkerId> review(LeaseTime lease_now);
 
-  using Reserved = std::set<const Worker*>;
+  using Reserved = std::set<const KnownWorker*>;
   // Returns the best worker with a free slot and enough free memory, or null if there is none. A
   // slow or stalled worker is chosen only if that helps the task, or as a probe.
   [[nodiscard]] const WorkerId* choose(const Need& need, const Reserved& reserved,
@@ -152,15 +152,15 @@ class Workers {
   [[nodiscard]] std::size_t free_slots(std::size_t max, LeaseTime lease_now) const;
 
   // Returns whether the worker is connected and sends heartbeats.
-  [[nodiscard]] bool is_heard(const Worker& worker, LeaseTime lease_now) const;
-  [[nodiscard]] Health health(const Worker& worker, LeaseTime lease_now) const;
-  [[nodiscard]] const std::map<WorkerId, Worker>& all() const { return workers_; }
+  [[nodiscard]] bool is_heard(const KnownWorker& worker, LeaseTime lease_now) const;
+  [[nodiscard]] Health health(const KnownWorker& worker, LeaseTime lease_now) const;
+  [[nodiscard]] const std::map<WorkerId, KnownWorker>& all() const { return workers_; }
 
   // Asserts that with_free_slot_ and with_room_ahead_ are complete and sorted.
   void check_invariants() const;
 
  private:
-  using Entry = std::map<WorkerId, Worker>::value_type;
+  using Entry = std::map<WorkerId, KnownWorker>::value_type;
   struct MostFreeFirst {
     bool operator()(const Entry* a, const Entry* b) const;
   };
@@ -169,15 +169,16 @@ class Workers {
   void change(const WorkerId& id, const Edit& edit);
   bool make_room();
   // Returns whether the worker could take the task, now or once its other tasks have ended.
-  [[nodiscard]] bool can_run(const Worker& worker, const Need& need, LeaseTime lease_now) const;
+  [[nodiscard]] bool can_run(const KnownWorker& worker, const Need& need,
+                             LeaseTime lease_now) const;
   [[nodiscard]] bool helps(const Entry& entry, const Need& need, LeaseTime lease_now) const;
-  [[nodiscard]] bool takes_tasks_ahead(const Worker& worker, LeaseTime lease_now) const;
-  [[nodiscard]] bool is_due_for_probe(const Worker& worker, LeaseTime lease_now) const;
+  [[nodiscard]] bool takes_tasks_ahead(const KnownWorker& worker, LeaseTime lease_now) const;
+  [[nodiscard]] bool is_due_for_probe(const KnownWorker& worker, LeaseTime lease_now) const;
   [[nodiscard]] const WorkerId* choose_for_probe(const Need& need, const Reserved& reserved,
                                                  LeaseTime lease_now) const;
 
   const Options options_;
-  std::map<WorkerId, Worker> workers_;
+  std::map<WorkerId, KnownWorker> workers_;
   // The live workers that have a free slot. Choices search only these, so busy ones cost no time.
   std::set<const Entry*, MostFreeFirst> with_free_slot_;
   // The live workers that have short tasks, no free slot, and room for a task ahead.

@@ -90,7 +90,7 @@ struct StoreModel {
     }
     return verified;
   }
-  Answer operator()(const Release& e) const {
+  Answer operator()(const Requeue& e) const {
     task::release(world.rows.at(e.ref.task), e.ref.attempt,
                   {e.not_before, e.failure, e.memory_floor_bytes, e.is_loss}, kTerm, world.now);
     return AttemptEnded{e.ref};

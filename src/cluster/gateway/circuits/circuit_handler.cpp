@@ -38,7 +38,7 @@ ordered_json field_json(const statement::InputField& field) {
 }
 
 // Returns the JSON of a family, without its circuits.
-ordered_json family_json(const proofs::Family& family) {
+ordered_json family_json(const proofs::FamilyInfo& family) {
   const statement::CatalogueEntry& entry = family.entry;
   ordered_json json{{"circuit_type", entry.name}, {"statement", entry.statement}};
   json["public_signals"] = ordered_json::array();
@@ -71,7 +71,7 @@ base::Result<std::vector<Circuit>> CircuitHandler::circuits_of(const statement::
   return store_.circuits().circuits_of(name, kMaxVersions);
 }
 
-base::Result<ordered_json> CircuitHandler::family_with_circuits(const proofs::Family& family) {
+base::Result<ordered_json> CircuitHandler::family_with_circuits(const proofs::FamilyInfo& family) {
   ZKP_TRY(const auto circuits,
           circuits_of({.project = {}, .name = std::string(family.entry.name)}));
   ordered_json json = family_json(family);
@@ -94,7 +94,7 @@ CircuitHandler::Reply CircuitHandler::list(const Request& request) {
   ordered_json body{{"circuits", ordered_json::array()}};
   if (store::end_page(circuits, limit)) body["next_cursor"] = circuits.back().id.name().name;
   if (last.empty()) {
-    for (const proofs::Family& family : checker_.families()) {
+    for (const proofs::FamilyInfo& family : checker_.families()) {
       ZKP_TRY(body["circuits"].emplace_back(), family_with_circuits(family));
     }
   }
@@ -106,7 +106,7 @@ CircuitHandler::Reply CircuitHandler::list(const Request& request) {
 
 CircuitHandler::Reply CircuitHandler::get(const Request& request) {
   const std::string name = name_of(request);
-  const proofs::Family* family = directory_.find_family(name);
+  const proofs::FamilyInfo* family = directory_.find_family(name);
   if (family == nullptr) return get_registered(request, name);
   if (family->entry.name == name) {
     ZKP_TRY(const ordered_json json, family_with_circuits(*family));

@@ -33,7 +33,7 @@ class CircuitHandler {
   base::Result<store::Circuit> find_by_digest(const Request& request);
   // Returns the latest versions of a registered circuit, or the known sizes of a family.
   base::Result<std::vector<store::Circuit>> circuits_of(const statement::CircuitName& name);
-  base::Result<nlohmann::ordered_json> family_with_circuits(const proofs::Family& family);
+  base::Result<nlohmann::ordered_json> family_with_circuits(const proofs::FamilyInfo& family);
   base::Result<store::Circuit> find_ready(const Request& request);
   Reply get_registered(const Request& request, const std::string& name);
   Reply exported_key_of(const store::Circuit& circuit) const;

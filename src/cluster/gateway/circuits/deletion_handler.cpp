@@ -77,7 +77,7 @@ base::Result<io::http::Response> DeletionHandler::remove(const Caller& caller,
 
 base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project,
                                              const std::string& name) const {
-  if (const proofs::Family* family = deps_.directory.find_family(name)) {
+  if (const proofs::FamilyInfo* family = deps_.directory.find_family(name)) {
     return {base::ErrorCode::conflict,
             fmt::format("{} is a built-in circuit, which all projects share: it cannot be deleted, "
                         "because other projects may use it",

@@ -21,7 +21,7 @@ using base::MappedFile;
 using store::Circuit;
 
 constexpr std::size_t kPieceBytes = 1 << 20;
-struct Files {
+struct MappedFiles {
   MappedFile wasm, zkey;
   std::optional<MappedFile> r1cs, sym;
 
@@ -38,7 +38,7 @@ struct Files {
   }
 };
 
-base::Result<Files> files_of(const CircuitUpload& upload) {
+base::Result<MappedFiles> files_of(const CircuitUpload& upload) {
   if (!upload.wasm || !upload.zkey) {
     const base::Subject part = upload.wasm ? base::Subject::zkey : base::Subject::wasm;
     const base::Error missing{
@@ -49,7 +49,7 @@ base::Result<Files> files_of(const CircuitUpload& upload) {
   }
   ZKP_TRY(MappedFile wasm, upload.wasm->map());
   ZKP_TRY(MappedFile zkey, upload.zkey->map());
-  Files files{std::move(wasm), std::move(zkey), std::nullopt, std::nullopt};
+  MappedFiles files{std::move(wasm), std::move(zkey), std::nullopt, std::nullopt};
   if (upload.r1cs) {
     ZKP_TRY(files.r1cs, upload.r1cs->map());
   }
@@ -229,7 +229,7 @@ base::Result<std::optional<Circuit>> Registry::find_checked(const CircuitUpload&
 
 base::Result<Circuit> Registry::check(const CircuitUpload& upload, Registration& registration,
                                       const std::stop_token& stop) const {
-  ZKP_TRY(const Files files, files_of(upload));
+  ZKP_TRY(const MappedFiles files, files_of(upload));
   const std::string system = deps_.checker.proof_system_of(files.zkey.bytes());
   if (!upload.references.empty()) {
     ZKP_CHECK(check_takes_references(statement::protocol_of(system)));

@@ -28,10 +28,11 @@ std::string_view family_of(std::string_view name) { return name.substr(0, name.f
 
 }  // namespace
 
-const proofs::Family* CircuitDirectory::find_family(std::string_view name) const {
+const proofs::FamilyInfo* CircuitDirectory::find_family(std::string_view name) const {
   const auto families = checker_.families();
-  const auto found = std::ranges::find(
-      families, family_of(name), [](const proofs::Family& family) { return family.entry.name; });
+  const auto found =
+      std::ranges::find(families, family_of(name),
+                        [](const proofs::FamilyInfo& family) { return family.entry.name; });
   return found == families.end() ? nullptr : &*found;
 }
 
@@ -95,7 +96,7 @@ Result<Circuit> CircuitDirectory::find_registered(const ProjectId& project, std:
 std::string CircuitDirectory::similar_name(const ProjectId& project, std::string_view name) const {
   constexpr std::size_t kMaxCompared = 200;
   std::vector<std::string> names;
-  for (const proofs::Family& family : checker_.families()) {
+  for (const proofs::FamilyInfo& family : checker_.families()) {
     names.emplace_back(family.entry.name);
   }
   const auto registered = store_.registered_circuits({project, ""}, kMaxCompared);

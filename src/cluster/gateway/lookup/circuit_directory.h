@@ -20,7 +20,7 @@ class CircuitDirectory {
       : store_(store), checker_(checker) {}
 
   // Returns the family for its own name or the name of one of its circuits, or null.
-  [[nodiscard]] const proofs::Family* find_family(std::string_view name) const;
+  [[nodiscard]] const proofs::FamilyInfo* find_family(std::string_view name) const;
   // Finds a built-in circuit. Fails with not_found if it does not exist, and with invalid_argument
   // if the name lacks the sizes that its family needs.
   [[nodiscard]] base::Result<statement::Shape> find_shape(std::string_view name) const;

@@ -11,7 +11,7 @@ namespace http = io::http;
 using base::Error;
 using base::ErrorCode;
 
-struct Part {
+struct PartBuffer {
   base::GrowingSecret<std::uint8_t>* bytes = nullptr;
   std::size_t max_bytes = 0;
   std::size_t memory_per_byte = 1;
@@ -19,7 +19,7 @@ struct Part {
   std::size_t received_bytes = 0, reserved_bytes = 0;
 };
 
-base::Status append_to(Part& part, std::string_view bytes, http::MultipartReader& parts) {
+base::Status append_to(PartBuffer& part, std::string_view bytes, http::MultipartReader& parts) {
   part.received_bytes += bytes.size();
   if (part.received_bytes > part.max_bytes) {
     return in_member(part.pointer,
@@ -41,15 +41,15 @@ http::Awaitable<base::Result<WitnessUpload>> receive_witness(http::MultipartRead
                                                              const DrainWitness& drain) {
   using Parser = http::MultipartParser;
   WitnessUpload upload;
-  Part part;
+  PartBuffer part;
   while (true) {
     auto event = co_await parts.next();
     if (!event.ok()) co_return event.error();
     if (std::holds_alternative<http::MultipartReader::End>(*event)) break;
     if (const auto* begin = std::get_if<Parser::PartBegin>(&*event)) {
-      part = begin->name == "task" ? Part{&upload.task, limits.task_bytes, 1, "/task"}
-                                   : Part{&upload.witness, limits.witness_bytes,
-                                          kMemoryPerWitnessByte, "/" + begin->name};
+      part = begin->name == "task" ? PartBuffer{&upload.task, limits.task_bytes, 1, "/task"}
+                                   : PartBuffer{&upload.witness, limits.witness_bytes,
+                                                kMemoryPerWitnessByte, "/" + begin->name};
       const bool is_share = begin->name == "share";
       const bool is_known = begin->name == "task" || begin->name == "witness" || is_share;
       if (is_share) upload.kind = statement::InputKind::share;

@@ -95,8 +95,9 @@ base::Result<RequestValues> read_head_of_inputs(const json& body, const Caller& 
 }
 
 bool is_family(const proofs::Checker& checker, std::string_view name) {
-  return std::ranges::any_of(
-      checker.families(), [&](const proofs::Family& family) { return family.entry.name == name; });
+  return std::ranges::any_of(checker.families(), [&](const proofs::FamilyInfo& family) {
+    return family.entry.name == name;
+  });
 }
 
 base::Result<Circuit> find_registered(const std::string& name, const KnownCircuits& circuits) {

@@ -12,7 +12,7 @@ using task::Task;
 
 // Returns the proof, which the leader has verified, or the answer to a secret share, which only the
 // client can verify.
-ordered_json result_json(const statement::Proof& proof, statement::InputKind kind) {
+ordered_json result_json(const statement::JsonProof& proof, statement::InputKind kind) {
   if (kind == statement::InputKind::share) {
     return {{"answer", ordered_json::parse(proof.proof_json, nullptr, false)}, {"verified", false}};
   }

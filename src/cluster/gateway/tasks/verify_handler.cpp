@@ -13,9 +13,9 @@ namespace http = io::http;
 using base::ErrorCode;
 using nlohmann::json;
 
-struct Claim {
+struct ProofToVerify {
   std::string circuit_type;
-  statement::Proof proof;
+  statement::JsonProof proof;
   bool allows_insecure_setup = false;
 };
 
@@ -29,10 +29,10 @@ base::Status check_spelling(std::string_view signals_json, bool is_strict) {
   return error;
 }
 
-base::Result<Claim> read_claim(std::string_view text) {
+base::Result<ProofToVerify> read_claim(std::string_view text) {
   ZKP_TRY(const json body, base::parse_json(text));
   BodyReader reader;
-  Claim claim;
+  ProofToVerify claim;
   bool is_strict = false, is_lenient = false;
   if (reader.is_object(body, "",
                        {"circuit_type", "proof", "public_signals", "strict", "lenient",
@@ -58,7 +58,7 @@ base::Result<Claim> read_claim(std::string_view text) {
 base::Result<http::Response> verify_proof(const http::Request& request, std::string_view body,
                                           const CircuitDirectory& directory,
                                           const proofs::Checker& checker) {
-  ZKP_TRY(const Claim claim, read_claim(body));
+  ZKP_TRY(const ProofToVerify claim, read_claim(body));
   auto circuit = directory.find_for_proofs(project_of(request), claim.circuit_type);
   if (!circuit.ok()) {
     const ErrorCode code = circuit.error().code;

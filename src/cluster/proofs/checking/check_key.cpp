@@ -109,7 +109,7 @@ Result<KeyJudgement> CircomChecker::judge_stored_key(std::string_view verificati
   if (is_groth16) {
     ZKP_TRY(record, read_ceremony_record(read_zkey));
   }
-  systems::Evidence evidence{.verification_key_json = verification_key_json};
+  systems::KeyEvidence evidence{.verification_key_json = verification_key_json};
   if (record) evidence.contributions = *record;
   ZKP_TRY(systems::Flaws flaws, engine::find_flaws(prover::tools::for_verdict(evidence)));
   if (flaws.empty() && is_groth16 && evidence.contributions.empty())

@@ -96,9 +96,9 @@ Result<InputsDigest> digest_of_built_in(const catalogue::Inputs& inputs) {
 
 }  // namespace
 
-std::span<const Family> CircomChecker::families() const {
-  static const std::vector<Family> families = [] {
-    std::vector<Family> all;
+std::span<const FamilyInfo> CircomChecker::families() const {
+  static const std::vector<FamilyInfo> families = [] {
+    std::vector<FamilyInfo> all;
     for (const statement::CatalogueEntry& entry : catalogue::catalogue()) {
       const Shape example = Shape::parse(entry.example_shape).value();
       all.push_back({entry, catalogue::build(example).value().constraint_count()});
@@ -232,7 +232,7 @@ Result<std::string> CircomChecker::solidity_contract(const RecordedKey& key) con
                                                prover::systems::texts_of(flaws));
 }
 
-Result<std::string> CircomChecker::solidity_calldata(const statement::Proof& proof) const {
+Result<std::string> CircomChecker::solidity_calldata(const statement::JsonProof& proof) const {
   auto calldata = engine::system_of_json(proof.proof_json).solidity_calldata(proof);
   if (calldata.ok()) return calldata;
   return base::Error{base::ErrorCode::data_loss, "the stored proof is damaged"};

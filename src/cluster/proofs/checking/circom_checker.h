@@ -24,7 +24,7 @@ class CircomChecker final : public Checker {
   // REQUIRES: The objects that the options refer to outlive the checker.
   explicit CircomChecker(const Options& options) : options_(options) {}
 
-  [[nodiscard]] std::span<const Family> families() const override;
+  [[nodiscard]] std::span<const FamilyInfo> families() const override;
   base::Status check_shape(const Shape& shape) const override;
   base::Result<FamilyFiles> files_of(const Shape& shape) const override;
   base::Result<FamilySize> size_of(const Shape& shape) const override;
@@ -57,7 +57,7 @@ class CircomChecker final : public Checker {
   base::Result<prover::systems::Flaws> flaws_of(const RecordedKey& key) const override;
   base::Result<std::string> exported_key(const RecordedKey& key) const override;
   base::Result<std::string> solidity_contract(const RecordedKey& key) const override;
-  base::Result<std::string> solidity_calldata(const statement::Proof& proof) const override;
+  base::Result<std::string> solidity_calldata(const statement::JsonProof& proof) const override;
   [[nodiscard]] Counts counts() const override {
     return {counters_.waiting, counters_.verified, counters_.batches};
   }

@@ -190,8 +190,8 @@ base::Status CircomProver::use_unrolled(const LoadedFile& program, base::ByteVie
   return loaded.unrolled.use_file(*loaded.program, file);
 }
 
-Result<statement::Proof> CircomProver::prove(const ProofTask& task, const GetFile& get_file,
-                                             const prover::Job& job) const {
+Result<statement::JsonProof> CircomProver::prove(const ProofTask& task, const GetFile& get_file,
+                                                 const prover::Job& job) const {
   ZKP_CHECK(job.enter(prover::Stage::key));
   ZKP_TRY(const auto file, get<Key>(get_file, FileKind::key, job.stop));
   const Shape* shape = task.statement.circuit.shape();
@@ -212,10 +212,10 @@ Result<statement::Proof> CircomProver::prove(const ProofTask& task, const GetFil
   return proof;
 }
 
-Result<statement::Proof> CircomProver::prove_registered(const systems::LoadedKey& key,
-                                                        const ProofTask& task,
-                                                        const GetFile& get_file,
-                                                        const prover::Job& job) const {
+Result<statement::JsonProof> CircomProver::prove_registered(const systems::LoadedKey& key,
+                                                            const ProofTask& task,
+                                                            const GetFile& get_file,
+                                                            const prover::Job& job) const {
   ZKP_CHECK(job.enter(prover::Stage::program));
   ZKP_TRY(const auto file, get<Program>(get_file, FileKind::program, job.stop));
   const auto read_inputs = [&]() -> Result<circom::Inputs> {

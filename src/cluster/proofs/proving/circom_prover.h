@@ -28,8 +28,8 @@ class CircomProver final : public Prover {
   }
   [[nodiscard]] statement::ProofSystems proof_systems() const override;
   base::Result<LoadedFileRef> load(FileKind kind, base::MappedFile file) const override;
-  base::Result<statement::Proof> prove(const ProofTask& task, const GetFile& get_file,
-                                       const prover::Job& job) const override;
+  base::Result<statement::JsonProof> prove(const ProofTask& task, const GetFile& get_file,
+                                           const prover::Job& job) const override;
   base::Result<base::SecretBytes> prove_share(
       const std::function<base::Result<base::SecretBytes>()>& open_share, const GetFile& get_file,
       const prover::Job& job) const override;
@@ -49,9 +49,10 @@ class CircomProver final : public Prover {
   struct Key;
   struct Program;
 
-  base::Result<statement::Proof> prove_registered(const prover::systems::LoadedKey& key,
-                                                  const ProofTask& task, const GetFile& get_file,
-                                                  const prover::Job& job) const;
+  base::Result<statement::JsonProof> prove_registered(const prover::systems::LoadedKey& key,
+                                                      const ProofTask& task,
+                                                      const GetFile& get_file,
+                                                      const prover::Job& job) const;
   // Returns the witnesses of the usable references, or fails if there is none.
   // REQUIRES: the task has references.
   base::Result<std::vector<prover::circom::Witness>> calculate_references(

@@ -35,7 +35,7 @@ using statement::InputKind;
 using statement::Statement;
 using statement::Timing;
 
-std::string fault_of(const base::Result<statement::Proof>& proof) {
+std::string fault_of(const base::Result<statement::JsonProof>& proof) {
   if (proof.ok()) return "none";
   return std::string(name_of(proof.error().reason)) + " " + name_of(proof.error().subject);
 }
@@ -51,7 +51,7 @@ class CircomProverTest : public testing::Test {
     files_[FileKind::key] = prover_.load(FileKind::key, base::mapped_file(made.key)).value();
   }
 
-  base::Result<statement::Proof> prove(const Statement& statement, base::ByteView inputs) {
+  base::Result<statement::JsonProof> prove(const Statement& statement, base::ByteView inputs) {
     return prover_.prove(
         {statement, [&] { return base::Result(base::SecretBytes::copy_of(inputs)); }},
         [&](FileKind kind, const std::stop_token&) -> base::Result<LoadedFileRef> {
@@ -61,7 +61,7 @@ class CircomProverTest : public testing::Test {
         },
         job_);
   }
-  base::Result<statement::Proof> prove(const Statement& statement, const char* inputs) {
+  base::Result<statement::JsonProof> prove(const Statement& statement, const char* inputs) {
     return prove(statement, base::as_bytes(inputs));
   }
 
@@ -75,7 +75,7 @@ class CircomProverTest : public testing::Test {
 
 TEST_F(CircomProverTest, ProvesFromSignalsAndFromAWitness) {
   const auto key = groth16::read_zkey_verifying_key(zkey_).value();
-  const auto expect_valid = [&](const base::Result<statement::Proof>& made) {
+  const auto expect_valid = [&](const base::Result<statement::JsonProof>& made) {
     ASSERT_TRUE(made.ok()) << made.error().message;
     const auto proof = groth16::read_proof_json(made->proof_json).value();
     const auto signals = groth16::read_public_json(made->public_signals_json).value();
@@ -253,7 +253,7 @@ class CircomProverReferenceTest : public CircomProverTest {
 class CircomProverUnrollingTest : public CircomProverReferenceTest {
  protected:
   const LoadedFile& program() { return *files_.at(FileKind::program); }
-  base::Result<statement::Proof> prove_marked() {
+  base::Result<statement::JsonProof> prove_marked() {
     return prove({"default:vote@1", InputKind::signals}, kMarked);
   }
   void unroll_and_confirm() {

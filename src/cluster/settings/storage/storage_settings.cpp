@@ -45,23 +45,22 @@ base::Status check_encryption(const s3::Address& address, const char* server, bo
 }
 
 base::Result<Source> credentials_from_environment() {
-  ZKP_TRY(s3::Credentials credentials,
-          with_setting_name("--s3-credentials, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
-                            s3::Credentials::make(variable("AWS_ACCESS_KEY_ID"),
-                                                  variable("AWS_SECRET_ACCESS_KEY"),
-                                                  variable("AWS_SESSION_TOKEN"))));
+  ZKP_TRY(s3::AccessKey credentials,
+          with_setting_name(
+              "--s3-credentials, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
+              s3::AccessKey::make(variable("AWS_ACCESS_KEY_ID"), variable("AWS_SECRET_ACCESS_KEY"),
+                                  variable("AWS_SESSION_TOKEN"))));
   return Source(std::make_shared<s3::GivenCredentials>(
-      [kept = std::make_shared<const s3::Credentials>(std::move(credentials))] { return kept; }));
+      [kept = std::make_shared<const s3::AccessKey>(std::move(credentials))] { return kept; }));
 }
 
 base::Result<Source> credentials_from_file(const std::string& file) {
-  const auto read = [file]() -> base::Result<s3::Credentials> {
+  const auto read = [file]() -> base::Result<s3::AccessKey> {
     ZKP_TRY(const base::SecretBytes text, base::read_secret_file(file));
-    return s3::Credentials::parse(base::as_text(text.reveal()));
+    return s3::AccessKey::parse(base::as_text(text.reveal()));
   };
-  ZKP_TRY(
-      const std::shared_ptr<base::Reloaded<s3::Credentials>> reloaded,
-      with_setting_name("--s3-credentials", base::Reloaded<s3::Credentials>::open({file}, read)));
+  ZKP_TRY(const std::shared_ptr<base::Reloaded<s3::AccessKey>> reloaded,
+          with_setting_name("--s3-credentials", base::Reloaded<s3::AccessKey>::open({file}, read)));
   return Source(std::make_shared<s3::GivenCredentials>([reloaded] { return reloaded->current(); }));
 }
 

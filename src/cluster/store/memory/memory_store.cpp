@@ -8,22 +8,22 @@
 namespace zkp::cluster::store {
 namespace {
 
-using sqlite::Connection;
+using sqlite::DbConnection;
 
-std::unique_ptr<Connection> open_in_memory() {
-  return Connection::open(":memory:", Connection::Mode::write).value();
+std::unique_ptr<DbConnection> open_in_memory() {
+  return DbConnection::open(":memory:", DbConnection::Mode::write).value();
 }
 
-void copy_database(const Connection& from, const Connection& to) {
+void copy_database(const DbConnection& from, const DbConnection& to) {
   sqlite3_backup* const backup = sqlite3_backup_init(to.handle(), "main", from.handle(), "main");
   ZKP_ASSERT(backup != nullptr && sqlite3_backup_step(backup, -1) == SQLITE_DONE);
   sqlite3_backup_finish(backup);
 }
 
 // Copying a migrated database is much faster than running the migrations for each test.
-std::unique_ptr<Connection> open_with_schema() {
+std::unique_ptr<DbConnection> open_with_schema() {
   static std::mutex mutex;
-  static const std::unique_ptr<Connection> migrated = open_in_memory();
+  static const std::unique_ptr<DbConnection> migrated = open_in_memory();
   const std::lock_guard lock(mutex);
   ZKP_ASSERT(sqlite::migrate(*migrated).ok());
   auto connection = open_in_memory();
@@ -48,7 +48,7 @@ class MemoryDatabase final : public sqlite::Database {
   }
 
  private:
-  base::Status with_reader(const std::function<void(Connection&)>& operation) override {
+  base::Status with_reader(const std::function<void(DbConnection&)>& operation) override {
     const std::lock_guard lock(mutex_);
     operation(*connection_);
     return {};
@@ -63,7 +63,7 @@ class MemoryDatabase final : public sqlite::Database {
 
   const base::Clock* const clock_;
   std::recursive_mutex mutex_;  // A listener may read the store.
-  const std::unique_ptr<Connection> connection_ = open_with_schema();
+  const std::unique_ptr<DbConnection> connection_ = open_with_schema();
   Notifier notifier_;
 };
 

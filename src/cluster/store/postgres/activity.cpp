@@ -20,7 +20,7 @@ namespace {
 // If $3 is NULL, the tasks that have not ended are included. OFFSET 0 keeps the planner from
 // calculating the times several times, and from reading all tasks of the project. (SELECT $2) keeps
 // it from planning each call anew once the table is large.
-constexpr Query kActivity{
+constexpr PgQuery kActivity{
     "activity",
     "SELECT CASE 0 WHEN grouping(circuit_type) THEN 'circuit' WHEN grouping(latency) THEN 'latency' "
     "ELSE 'left' END, count(*), coalesce(prove, latency, left_in), circuit_type, status FROM ("
@@ -65,7 +65,7 @@ base::Status add_row(const Rows& rows, int row, Activity& activity) {
 
 }  // namespace
 
-base::Result<Activity> activity(Connection& connection, const statement::ProjectId& project,
+base::Result<Activity> activity(PgConnection& connection, const statement::ProjectId& project,
                                 const Interval& interval) {
   Params params;
   params.text(project.value).time(interval.from).time(interval.until).number(interval.step.count());

@@ -7,7 +7,7 @@
 namespace zkp::cluster::store::postgres {
 
 // Summarizes a project's tasks in an interval, with one query so that the server does the counting.
-base::Result<Activity> activity(Connection& connection, const statement::ProjectId& project,
+base::Result<Activity> activity(PgConnection& connection, const statement::ProjectId& project,
                                 const Interval& interval);
 
 }  // namespace zkp::cluster::store::postgres

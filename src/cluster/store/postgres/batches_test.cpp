@@ -69,7 +69,7 @@ class PostgresBatchTest : public PostgresTest {
   void complete_some() {
     std::vector<TaskStore::Completion> completions;
     for (const TaskStore::Start& step : draw_tasks(5)) {
-      const task::Proof proof{step.id.to_string(), kOddText, std::string(draw(2) * 3000, 'r')};
+      const task::JsonProof proof{step.id.to_string(), kOddText, std::string(draw(2) * 3000, 'r')};
       completions.push_back({step.id, step.attempt, proof});
       expected_.merge(ok(twin_->tasks().complete_all(kTerm, {completions.back()}, now_)));
     }
@@ -102,7 +102,7 @@ class PostgresBatchTest : public PostgresTest {
 
   const PostgresOptions twin_options_ = new_database();
   const std::unique_ptr<Store> store_ = open(), twin_ = ok(open_postgres_store(twin_options_));
-  const std::unique_ptr<Connection> twin_connection_ = ok(Connection::open(twin_options_));
+  const std::unique_ptr<PgConnection> twin_connection_ = ok(PgConnection::open(twin_options_));
   std::vector<TaskId> ids_;
   std::set<TaskId> expected_;
 };

@@ -16,7 +16,7 @@ using base::Error;
 using base::ErrorCode;
 using std::chrono::steady_clock;
 
-constexpr Query kPrepareSession{
+constexpr PgQuery kPrepareSession{
     "prepare_session",
     // With synchronous_commit = on, a commit returns when it is on the disks of the server and of
     // its synchronous standby, whatever the server's settings are. remote_apply is stricter, and is
@@ -31,7 +31,7 @@ constexpr Query kPrepareSession{
     "pg_postmaster_start_time(), current_setting('transaction_read_only')::boolean, "
     // Functions read the session's protocol from the setting, and other sessions from the lock.
     "set_config('zkp.protocol', $3, false), pg_advisory_lock_shared(7200, $3::integer)::text"};
-constexpr Query kProcess{"", "SELECT pg_backend_pid()"};
+constexpr PgQuery kProcess{"", "SELECT pg_backend_pid()"};
 constexpr const char* kBegin = "BEGIN ISOLATION LEVEL READ COMMITTED";
 
 // This SQLSTATE says that a newer term has taken over (api/sql/postgres/functions.sql).
@@ -118,15 +118,15 @@ bool reports_read_only(const PGconn* handle) {
 }  // namespace
 
 // A command that was sent in a pipeline. The server returns one result for each, in order.
-struct Connection::Sent {
+struct PgConnection::Sent {
   // A boundary is a BEGIN, COMMIT or ROLLBACK.
   enum class What { boundary, preparation, step } what;
   std::size_t step;
   const char* query_name;
 };
 
-base::Result<std::unique_ptr<Connection>> Connection::open(const PostgresOptions& options,
-                                                           const PostgresSettings& settings) {
+base::Result<std::unique_ptr<PgConnection>> PgConnection::open(const PostgresOptions& options,
+                                                               const PostgresSettings& settings) {
   ZKP_TRY(auto connection, connect(options, settings));
   ZKP_TRY(connection->session_.process, connection->ask_for_process());
   // A pooler reports an invented process id when the connection opens.
@@ -138,8 +138,8 @@ base::Result<std::unique_ptr<Connection>> Connection::open(const PostgresOptions
   return connection;
 }
 
-base::Result<std::unique_ptr<Connection>> Connection::connect(const PostgresOptions& options,
-                                                              const PostgresSettings& settings) {
+base::Result<std::unique_ptr<PgConnection>> PgConnection::connect(
+    const PostgresOptions& options, const PostgresSettings& settings) {
   const auto seconds = std::chrono::ceil<std::chrono::seconds>(options.connect_timeout);
   const std::string timeout = std::to_string(seconds.count());
   // The connection string (dbname) overrides the settings before it, but not those after it.
@@ -160,7 +160,7 @@ base::Result<std::unique_ptr<Connection>> Connection::connect(const PostgresOpti
   set(nullptr, nullptr);
   PGconn* handle = PQconnectdbParams(keywords.data(), values.data(), 1);
   if (handle == nullptr) return Error{ErrorCode::resource_exhausted, "database: out of memory"};
-  std::unique_ptr<Connection> connection(new Connection(handle, options.call_timeout));
+  std::unique_ptr<PgConnection> connection(new PgConnection(handle, options.call_timeout));
   if (PQstatus(handle) != CONNECTION_OK) return connection->give_up("cannot connect");
   PQsetNoticeReceiver(handle, on_notice, connection.get());
   if (PQsetnonblocking(handle, 1) != 0 || PQenterPipelineMode(handle) != 1) {
@@ -170,29 +170,29 @@ base::Result<std::unique_ptr<Connection>> Connection::connect(const PostgresOpti
 }
 
 // If somebody cancels the wait for the standby, the commit succeeds with only a warning.
-void Connection::on_notice(void* connection, const PGresult* notice) {
+void PgConnection::on_notice(void* connection, const PGresult* notice) {
   if (std::string_view(field(notice, PG_DIAG_SOURCE_FUNCTION)) == "SyncRepWaitForLSN") {
-    static_cast<Connection*>(connection)->is_unreplicated_ = true;
+    static_cast<PgConnection*>(connection)->is_unreplicated_ = true;
   }
 }
 
-base::Result<std::int64_t> Connection::ask_for_process() {
+base::Result<std::int64_t> PgConnection::ask_for_process() {
   ZKP_TRY(const Rows rows, query(kProcess));
   return rows.number(0, 0);
 }
 
 // Detects transaction pooling: the second connection then gets this connection's server process, or
 // this connection gets another process.
-base::Status Connection::check_pooler(Connection& second) {
+base::Status PgConnection::check_pooler(PgConnection& second) {
   for (int i = 0; i < kPoolerProbes; ++i) {
-    Connection& asked = i % 3 == 0 ? second : *this;
+    PgConnection& asked = i % 3 == 0 ? second : *this;
     ZKP_TRY(const std::int64_t process, asked.ask_for_process());
     if ((process == session_.process) != (&asked == this)) return sessions_are_shared();
   }
   return {};
 }
 
-base::Status Connection::prepare_session() {
+base::Status PgConnection::prepare_session() {
   const std::string protocol = std::to_string(protocol_version());
   Params params;
   params.text(milliseconds(call_timeout_ - call_timeout_ / 8))
@@ -204,7 +204,7 @@ base::Status Connection::prepare_session() {
   return {};
 }
 
-bool Connection::alive() {
+bool PgConnection::alive() {
   if (broken_ || stop_.stop_requested() || PQstatus(handle_.get()) != CONNECTION_OK) return false;
   // A server that shuts down sends a message before it closes the connection, so read to the end.
   pollfd ready{.fd = socket(), .events = POLLIN, .revents = 0};
@@ -212,7 +212,7 @@ bool Connection::alive() {
   return !broken_;
 }
 
-base::Result<Rows> Connection::query(const Query& query, const Params& params) {
+base::Result<Rows> PgConnection::query(const PgQuery& query, const Params& params) {
   const std::array steps = {Step{&query, &params}};
   const bool was_read_only = reports_read_only(handle_.get());
   Outcome outcome = run(steps, false, steady_clock::now() + call_timeout_);
@@ -223,14 +223,14 @@ base::Result<Rows> Connection::query(const Query& query, const Params& params) {
   return std::move(outcome.rows.front());
 }
 
-Connection::Outcome Connection::transact(std::span<const Step> steps, Deadline deadline) {
+PgConnection::Outcome PgConnection::transact(std::span<const Step> steps, Deadline deadline) {
   Outcome outcome = run(steps, true, deadline);
   if (!broken_ && PQtransactionStatus(handle_.get()) == PQTRANS_INERROR) roll_back(deadline);
   return outcome;
 }
 
-Connection::Outcome Connection::run(std::span<const Step> steps, bool one_transaction,
-                                    Deadline deadline) {
+PgConnection::Outcome PgConnection::run(std::span<const Step> steps, bool one_transaction,
+                                        Deadline deadline) {
   Outcome outcome;
   std::vector<Sent> sent;
   if (send(steps, one_transaction, sent)) {
@@ -243,7 +243,7 @@ Connection::Outcome Connection::run(std::span<const Step> steps, bool one_transa
 }
 
 // Marks the connection as broken if the rollback fails.
-void Connection::roll_back(Deadline deadline) {
+void PgConnection::roll_back(Deadline deadline) {
   Outcome outcome;
   if (send_text(handle_.get(), "ROLLBACK") && PQpipelineSync(handle_.get()) == 1) {
     receive({{Sent::What::boundary, 0, nullptr}}, deadline, outcome);
@@ -251,7 +251,8 @@ void Connection::roll_back(Deadline deadline) {
   if (PQtransactionStatus(handle_.get()) != PQTRANS_IDLE) broken_ = true;
 }
 
-bool Connection::send(std::span<const Step> steps, bool one_transaction, std::vector<Sent>& sent) {
+bool PgConnection::send(std::span<const Step> steps, bool one_transaction,
+                        std::vector<Sent>& sent) {
   PGconn* const handle = handle_.get();
   std::unordered_set<const char*> preparing;
   if (one_transaction) {
@@ -259,7 +260,7 @@ bool Connection::send(std::span<const Step> steps, bool one_transaction, std::ve
     sent.push_back({Sent::What::boundary, 0, nullptr});
   }
   for (std::size_t i = 0; i < steps.size(); ++i) {
-    const Query& query = *steps[i].query;
+    const PgQuery& query = *steps[i].query;
     if (!prepared_.contains(query.name) && preparing.insert(query.name).second) {
       if (PQsendPrepare(handle, query.name, query.sql, 0, nullptr) != 1) return false;
       sent.push_back({Sent::What::preparation, i, query.name});
@@ -274,7 +275,7 @@ bool Connection::send(std::span<const Step> steps, bool one_transaction, std::ve
   return PQpipelineSync(handle) == 1;
 }
 
-bool Connection::send_step(const Step& step) {
+bool PgConnection::send_step(const Step& step) {
   std::vector<const char*> values;
   std::vector<int> lengths, formats;
   for (const Params::Value& value : step.params->values_) {
@@ -288,7 +289,7 @@ bool Connection::send_step(const Step& step) {
 
 // Receives all results, up to the synchronisation point at the end of the pipeline. After an error,
 // the server skips the remaining commands, including the commit.
-void Connection::receive(const std::vector<Sent>& sent, Deadline deadline, Outcome& outcome) {
+void PgConnection::receive(const std::vector<Sent>& sent, Deadline deadline, Outcome& outcome) {
   for (const Sent& expected : sent) {
     Rows::Handle result = next_result(deadline);
     if (result == nullptr || next_result(deadline) != nullptr || broken_) {
@@ -323,7 +324,7 @@ void Connection::receive(const std::vector<Sent>& sent, Deadline deadline, Outco
 }
 
 // Returns null at the end of a command's results, or if the connection is broken.
-Rows::Handle Connection::next_result(Deadline deadline) {
+Rows::Handle PgConnection::next_result(Deadline deadline) {
   while (!broken_ && PQisBusy(handle_.get()) == 1) {
     if (!wait_until_ready(deadline) || PQconsumeInput(handle_.get()) != 1) broken_ = true;
   }
@@ -332,7 +333,7 @@ Rows::Handle Connection::next_result(Deadline deadline) {
 }
 
 // Sends the buffered data, and waits for data to read. Returns false on an error or timeout.
-bool Connection::wait_until_ready(Deadline deadline) {
+bool PgConnection::wait_until_ready(Deadline deadline) {
   while (true) {
     const int unsent = PQflush(handle_.get());
     if (unsent < 0) return false;
@@ -347,7 +348,7 @@ bool Connection::wait_until_ready(Deadline deadline) {
   }
 }
 
-Error Connection::give_up(std::string_view why) {
+Error PgConnection::give_up(std::string_view why) {
   broken_ = true;
   std::string_view reason = PQerrorMessage(handle_.get());
   reason = reason.substr(0, reason.find('\n'));  // The other lines are hints.
@@ -358,7 +359,7 @@ Error Connection::give_up(std::string_view why) {
       .with_text_for_clients(text_for_clients(ErrorCode::unavailable));
 }
 
-base::Status Connection::script(const char* sql, std::chrono::milliseconds timeout) {
+base::Status PgConnection::script(const char* sql, std::chrono::milliseconds timeout) {
   const Deadline deadline = steady_clock::now() + timeout;
   PGconn* const handle = handle_.get();
   if (PQexitPipelineMode(handle) != 1 || PQsendQuery(handle, sql) != 1) {
@@ -375,7 +376,7 @@ base::Status Connection::script(const char* sql, std::chrono::milliseconds timeo
   return status;
 }
 
-std::vector<std::string> Connection::notifications() {
+std::vector<std::string> PgConnection::notifications() {
   std::vector<std::string> payloads;
   struct Free {
     void operator()(PGnotify* notice) const { PQfreemem(notice); }

@@ -23,7 +23,7 @@ namespace zkp::cluster::store::postgres {
 // An SQL text and the unique name of its prepared statement. With an empty name, the session does
 // not keep the statement.
 // REQUIRES: both texts outlive all connections that use the query.
-struct Query {
+struct PgQuery {
   const char* name;
   const char* sql;
 };
@@ -40,12 +40,12 @@ struct Query {
 #define ZKP_MADE_READ_ONLY ZKP_SET_READ_ONLY " > current_setting('zkp.set_read_only')::boolean"
 
 // A connection to a server. Only one thread at a time may use it.
-class Connection {
+class PgConnection {
  public:
   // Fails with `unavailable` if no server responds in time, and with invalid_argument behind a
   // pooler that lets clients share sessions.
-  static base::Result<std::unique_ptr<Connection>> open(const PostgresOptions& options,
-                                                        const PostgresSettings& settings = {});
+  static base::Result<std::unique_ptr<PgConnection>> open(const PostgresOptions& options,
+                                                          const PostgresSettings& settings = {});
 
   // The facts about the session at the time of open().
   struct Session {
@@ -66,10 +66,10 @@ class Connection {
   [[nodiscard]] bool alive();
 
   // Runs a statement in its own transaction.
-  base::Result<Rows> query(const Query& query, const Params& params = {});
+  base::Result<Rows> query(const PgQuery& query, const Params& params = {});
 
   struct Step {
-    const Query* query;
+    const PgQuery* query;
     const Params* params;
   };
   struct Outcome {
@@ -100,14 +100,14 @@ class Connection {
   };
   struct Sent;
 
-  Connection(PGconn* handle, std::chrono::milliseconds call_timeout)
+  PgConnection(PGconn* handle, std::chrono::milliseconds call_timeout)
       : handle_(handle), call_timeout_(call_timeout) {}
 
-  static base::Result<std::unique_ptr<Connection>> connect(const PostgresOptions& options,
-                                                           const PostgresSettings& settings);
+  static base::Result<std::unique_ptr<PgConnection>> connect(const PostgresOptions& options,
+                                                             const PostgresSettings& settings);
   static void on_notice(void* connection, const PGresult* notice);
   base::Result<std::int64_t> ask_for_process();
-  base::Status check_pooler(Connection& second);
+  base::Status check_pooler(PgConnection& second);
   base::Status prepare_session();
   Outcome run(std::span<const Step> steps, bool one_transaction, Deadline deadline);
   void roll_back(Deadline deadline);

@@ -11,7 +11,7 @@ class SessionTest : public PostgresTest {
   std::string setting(const std::string& setting, const std::string& asked) const {
     PostgresOptions options = options_;
     options.connection += fmt::format(" options='-c {}={}'", setting, asked);
-    const auto connection = ok(Connection::open(options));
+    const auto connection = ok(PgConnection::open(options));
     return query(*connection, "SHOW " + setting).text(0, 0);
   }
 };

@@ -11,25 +11,25 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-constexpr Query kFindFile{
+constexpr PgQuery kFindFile{
     "find_file",
     "SELECT upload_id, size_bytes, chunk_bytes, key "
     "FROM artifacts LEFT JOIN artifact_objects USING (upload_id) WHERE digest = $1"};
-constexpr Query kFindPart{"find_part",
-                          "SELECT upload_id, size_bytes, chunk_bytes, key "
-                          "FROM artifact_parts LEFT JOIN artifact_objects USING (upload_id) "
-                          "WHERE part_of = $1 AND number = $2"};
-constexpr Query kReadChunk{
+constexpr PgQuery kFindPart{"find_part",
+                            "SELECT upload_id, size_bytes, chunk_bytes, key "
+                            "FROM artifact_parts LEFT JOIN artifact_objects USING (upload_id) "
+                            "WHERE part_of = $1 AND number = $2"};
+constexpr PgQuery kReadChunk{
     "read_chunk",
     "SELECT substring(bytes FROM $3::bigint::integer FOR $4::bigint::integer) "
     "FROM artifact_chunks WHERE upload_id = $1 AND number = $2"};
-constexpr Query kReadDigests{"read_block_digests",
-                             "SELECT substring(block_digests FROM $2::bigint::integer * 32 + 1 "
-                             "FOR $3::bigint::integer * 32) "
-                             "FROM artifact_objects WHERE key = $1"};
+constexpr PgQuery kReadDigests{"read_block_digests",
+                               "SELECT substring(block_digests FROM $2::bigint::integer * 32 + 1 "
+                               "FOR $3::bigint::integer * 32) "
+                               "FROM artifact_objects WHERE key = $1"};
 
 // The key is NULL for a content in the database.
-constexpr Query kBeginContent{
+constexpr PgQuery kBeginContent{
     "begin_content",
     "WITH content AS (INSERT INTO artifact_uploads (part_of, copy_of, begun_at) "
     "VALUES ($1::uuid, nullif($2::bigint, 0), CASE WHEN $1::uuid IS NULL THEN now() ELSE "
@@ -39,16 +39,16 @@ constexpr Query kBeginContent{
     "SELECT $3::text, id FROM content WHERE $3::text IS NOT NULL "
     "ON CONFLICT (key) DO UPDATE SET upload_id = excluded.upload_id) "
     "SELECT id FROM content"};
-constexpr Query kAppendChunk{"append_chunk",
-                             "INSERT INTO artifact_chunks (upload_id, number, bytes) "
-                             "VALUES ($1, $2, $3) ON CONFLICT DO NOTHING"};
-constexpr Query kFinishObject{
+constexpr PgQuery kAppendChunk{"append_chunk",
+                               "INSERT INTO artifact_chunks (upload_id, number, bytes) "
+                               "VALUES ($1, $2, $3) ON CONFLICT DO NOTHING"};
+constexpr PgQuery kFinishObject{
     "finish_object",
     "UPDATE artifact_objects SET block_digests = $2, "
     "unsettled_at = CASE WHEN $3::bigint > 0 THEN now() END WHERE key = $1 RETURNING key"};
 // Deletes a content that no file or part uses. $2 is 1 for a copy, which is spared once it has lost
 // its copy_of. That protects it even while the commit that replaces its original is running.
-constexpr Query kDropContent{
+constexpr PgQuery kDropContent{
     "drop_content",
     "DELETE FROM artifact_uploads u WHERE u.id = $1 AND (u.copy_of IS NOT NULL) = ($2::bigint = 1) "
     "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id) "
@@ -56,7 +56,7 @@ constexpr Query kDropContent{
 
 // Replaces the content $1 of a file or part with the content $2, and "retires" $1: a begun_at of
 // -infinity marks it for deletion.
-constexpr Query kReplaceContent{
+constexpr PgQuery kReplaceContent{
     "replace_content",
     "WITH file AS (UPDATE artifacts SET upload_id = $2, chunk_bytes = $3 "
     "WHERE upload_id = $1 RETURNING 1), "
@@ -66,25 +66,25 @@ constexpr Query kReplaceContent{
     "SET copy_of = NULL, begun_at = CASE WHEN id = $1 THEN '-infinity' ELSE begun_at END "
     "WHERE id IN ($1, $2) AND EXISTS (SELECT FROM file UNION ALL SELECT FROM part)"};
 
-constexpr Query kListRetired{"retired_contents",
-                             "SELECT id FROM artifact_uploads WHERE begun_at = '-infinity'"};
-constexpr Query kDropSomeChunks{"drop_some_chunks",
-                                "DELETE FROM artifact_chunks WHERE (upload_id, number) IN ("
-                                "SELECT c.upload_id, c.number FROM artifact_uploads u JOIN "
-                                "artifact_chunks c ON c.upload_id = u.id "
-                                "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
+constexpr PgQuery kListRetired{"retired_contents",
+                               "SELECT id FROM artifact_uploads WHERE begun_at = '-infinity'"};
+constexpr PgQuery kDropSomeChunks{"drop_some_chunks",
+                                  "DELETE FROM artifact_chunks WHERE (upload_id, number) IN ("
+                                  "SELECT c.upload_id, c.number FROM artifact_uploads u JOIN "
+                                  "artifact_chunks c ON c.upload_id = u.id "
+                                  "WHERE u.id = $1 OR u.copy_of = $1 LIMIT 64) RETURNING number"};
 
 // A request that timed out can still arrive. So the row of such an "unsettled" object stays for 15
 // minutes, and the object is deleted again: after growing pauses, and once more at the end.
-constexpr Query kListDeleted{"deleted_objects",
-                             "SELECT key, block_digests IS NOT NULL, "
-                             "coalesce(unsettled_at < now() - interval '15 minutes', true) "
-                             "FROM artifact_objects WHERE upload_id IS NULL"};
-constexpr Query kSettleObject{"settle_object",
-                              "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
-constexpr Query kUnfinishObject{"unfinish_object",
-                                "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
-constexpr Query kDeleteObjectRow{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
+constexpr PgQuery kListDeleted{"deleted_objects",
+                               "SELECT key, block_digests IS NOT NULL, "
+                               "coalesce(unsettled_at < now() - interval '15 minutes', true) "
+                               "FROM artifact_objects WHERE upload_id IS NULL"};
+constexpr PgQuery kSettleObject{"settle_object",
+                                "UPDATE artifact_objects SET unsettled_at = NULL WHERE key = $1"};
+constexpr PgQuery kUnfinishObject{
+    "unfinish_object", "UPDATE artifact_objects SET block_digests = NULL WHERE key = $1"};
+constexpr PgQuery kDeleteObjectRow{"forget_object", "DELETE FROM artifact_objects WHERE key = $1"};
 
 }  // namespace
 
@@ -94,11 +94,11 @@ Contents::Contents(const PostgresOptions& options, std::shared_ptr<io::s3::Bucke
   if (has_bucket()) ownership_.emplace(pool_, *bucket_, role, options.claim_time);
 }
 
-base::Result<Rows> Contents::query(const Query& query, const Params& params) {
+base::Result<Rows> Contents::query(const PgQuery& query, const Params& params) {
   return pool_.read(query, params);
 }
 
-base::Result<Rows> Contents::write(const Query& query, const Params& params) {
+base::Result<Rows> Contents::write(const PgQuery& query, const Params& params) {
   return pool_.write(query, params);
 }
 

@@ -36,8 +36,8 @@ class Contents {
   Contents(const PostgresOptions& options, std::shared_ptr<io::s3::Bucket> bucket,
            Ownership::Role role);
 
-  base::Result<Rows> query(const Query& query, const Params& params = {});
-  base::Result<Rows> write(const Query& query, const Params& params = {});
+  base::Result<Rows> query(const PgQuery& query, const Params& params = {});
+  base::Result<Rows> write(const PgQuery& query, const Params& params = {});
   [[nodiscard]] bool has_bucket() const { return bucket_ != nullptr; }
   [[nodiscard]] base::Result<io::s3::Bucket*> bucket() const;
   // Returns the bucket for writing or deleting objects. Fails unless it belongs to this database.

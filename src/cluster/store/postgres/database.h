@@ -12,13 +12,13 @@
 namespace zkp::cluster::store::postgres {
 
 // The connections and threads that the parts of one store have in common. It is thread-safe.
-struct Database {
-  explicit Database(const PostgresOptions& options)
+struct PgDatabase {
+  explicit PgDatabase(const PostgresOptions& options)
       : channel(options, notifier), pool(options), lock_pool(options, 4), writer(options) {}
 
   // Runs a query that only reads, and converts its rows with Rows::all().
   template <class T, class Read>
-  base::Result<std::vector<T>> all(Read read_row, const Query& query, const Params& params = {}) {
+  base::Result<std::vector<T>> all(Read read_row, const PgQuery& query, const Params& params = {}) {
     ZKP_TRY(const Rows rows, pool.read(query, params));
     return rows.all<T>(read_row);
   }
@@ -45,8 +45,8 @@ struct Database {
   // Calls that can wait for a project's lock have their own connections, so that reads do not wait.
   Pool lock_pool;
   // Lets each project run only one batch of submissions or one deletion of circuits at a time.
-  Turns turns;
-  Writer writer;
+  ProjectTurns turns;
+  PgWriter writer;
   UsageCounter usage_counter{pool};
 };
 

@@ -64,17 +64,17 @@ constexpr const char* kCreateVersion =
     "(only_row), version bigint NOT NULL, digest text NOT NULL DEFAULT ''); "
     "INSERT INTO schema_version (version) VALUES (0) ON CONFLICT DO NOTHING";
 
-constexpr Query kHasVersion{"has_version", "SELECT to_regclass('schema_version') IS NOT NULL"};
+constexpr PgQuery kHasVersion{"has_version", "SELECT to_regclass('schema_version') IS NOT NULL"};
 // Old databases lack all columns but the first.
-constexpr Query kVersion{
+constexpr PgQuery kVersion{
     "version",
     "SELECT s.version, coalesce(j ->> 'digest', ''), coalesce(j ->> 'protocol', '0')::bigint, "
     "coalesce(j ->> 'functions_revision', '0')::bigint FROM schema_version s, to_jsonb(s) j"};
-constexpr Query kSetVersion{
+constexpr PgQuery kSetVersion{
     "set_version",
     "UPDATE schema_version SET version = $1, digest = $2, protocol = $3, functions_revision = $4"};
 // Sessions announce their protocol with a lock. Those before protocol 3 have only their name.
-constexpr Query kOlderSessions{
+constexpr PgQuery kOlderSessions{
     "older_sessions",
     "SELECT count(*) FROM pg_stat_activity a LEFT JOIN pg_locks l "
     "ON l.pid = a.pid AND l.locktype = 'advisory' AND l.classid = 7200 AND l.objsubid = 2 "
@@ -100,7 +100,7 @@ std::string digest_of_first(std::size_t count) {
   return base::to_hex(digest_of_migrations(migrations().first(count)));
 }
 
-base::Result<Schema> schema_of(Connection& connection) {
+base::Result<Schema> schema_of(PgConnection& connection) {
   ZKP_TRY(const Rows has_version, connection.query(kHasVersion));
   if (!has_version.flag(0, 0)) return Schema{};
   ZKP_TRY(const Rows rows, connection.query(kVersion));
@@ -123,7 +123,7 @@ base::Status refuse_incompatible(const Schema& schema) {
                          {"database's cluster", static_cast<std::uint32_t>(schema.protocol)});
 }
 
-base::Status refuse_older_programs(Connection& connection) {
+base::Status refuse_older_programs(PgConnection& connection) {
   ZKP_TRY(const Rows older, connection.query(kOlderSessions, Params().count(protocol_version())));
   if (older.number(0, 0) == 0) return {};
   return Error{ErrorCode::unavailable,
@@ -132,7 +132,7 @@ base::Status refuse_older_programs(Connection& connection) {
                            older.number(0, 0), protocol_version())};
 }
 
-base::Status convert_format_1(Connection& connection) {
+base::Status convert_format_1(PgConnection& connection) {
   base::log_info("Converting the database from format 1");
   std::string script = "SET LOCAL statement_timeout = 0;";
   script += format_1_conversion().front();
@@ -146,7 +146,7 @@ base::Status convert_format_1(Connection& connection) {
 // Applies the missing migrations, and then the functions. If the database was new, it creates the
 // table schema_version first, because the session can have cached that the table is missing.
 // REQUIRES: a transaction is open and holds the lock for migrations.
-base::Status run_missing(Connection& connection, bool is_new) {
+base::Status run_missing(PgConnection& connection, bool is_new) {
   if (is_new) ZKP_CHECK(connection.script(kCreateVersion, kTimeout));
   ZKP_TRY(const Schema schema, schema_of(connection));
   ZKP_CHECK(refuse_incompatible(schema));
@@ -176,12 +176,12 @@ base::Status run_missing(Connection& connection, bool is_new) {
 
 }  // namespace
 
-base::Result<bool> is_empty(Connection& connection) {
+base::Result<bool> is_empty(PgConnection& connection) {
   ZKP_TRY(const Schema schema, schema_of(connection));
   return schema.version == 0;
 }
 
-base::Status migrate(Connection& connection) {
+base::Status migrate(PgConnection& connection) {
   ZKP_TRY(const Schema schema, schema_of(connection));
   ZKP_CHECK(refuse_incompatible(schema));
   if (!schema.is_outdated()) return {};
@@ -195,7 +195,7 @@ base::Status migrate(Connection& connection) {
   return status;
 }
 
-base::Status check_version(Connection& connection) {
+base::Status check_version(PgConnection& connection) {
   ZKP_TRY(const Schema schema, schema_of(connection));
   ZKP_CHECK(refuse_incompatible(schema));
   if (!schema.is_outdated()) return {};

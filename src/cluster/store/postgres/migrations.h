@@ -37,12 +37,12 @@ std::span<const char* const> format_1_conversion();
 // failed_precondition if the database has a later protocol or was made with other texts. If it has
 // an earlier protocol, this fails with `unavailable` until the programs of that protocol have
 // stopped, and then requeues the tasks that they were running.
-base::Status migrate(Connection& connection);
+base::Status migrate(PgConnection& connection);
 
 // Returns whether no network has ever used the database.
-base::Result<bool> is_empty(Connection& connection);
+base::Result<bool> is_empty(PgConnection& connection);
 
 // Fails with failed_precondition if the schema is older than this program, or if migrate() would.
-base::Status check_version(Connection& connection);
+base::Status check_version(PgConnection& connection);
 
 }  // namespace zkp::cluster::store::postgres

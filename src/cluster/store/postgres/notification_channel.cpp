@@ -24,7 +24,7 @@ constexpr std::size_t kIdLength = 36;
 constexpr const char* kBeginSession = "SET synchronous_commit = off";
 constexpr const char* kListen = "LISTEN zkp_notifications";
 constexpr const char* kUnlisten = "UNLISTEN zkp_notifications";
-constexpr Query kNotify{"notify", "SELECT pg_notify('zkp_notifications', $1)"};
+constexpr PgQuery kNotify{"notify", "SELECT pg_notify('zkp_notifications', $1)"};
 
 // A notification is a letter and, if it is about a task, the task's id.
 constexpr char kSubmitted = 'S', kCircuit = 'C';
@@ -143,7 +143,7 @@ void NotificationChannel::run(const std::stop_token& stop) {
 }
 
 // Receives and sends notifications until the channel stops or the connection breaks.
-void NotificationChannel::serve(const std::stop_token& stop, Connection& connection) {
+void NotificationChannel::serve(const std::stop_token& stop, PgConnection& connection) {
   Clock::time_point not_before{};
   bool listens = false;
   while (!stop.stop_requested() && connection.alive()) {
@@ -164,7 +164,7 @@ void NotificationChannel::serve(const std::stop_token& stop, Connection& connect
   }
 }
 
-bool NotificationChannel::send_some(Connection& connection) {
+bool NotificationChannel::send_some(PgConnection& connection) {
   std::vector<Notification> some;
   {
     const std::lock_guard lock(mutex_);

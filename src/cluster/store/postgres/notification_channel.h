@@ -46,8 +46,8 @@ class NotificationChannel {
   using Clock = std::chrono::steady_clock;
 
   void run(const std::stop_token& stop);
-  void serve(const std::stop_token& stop, Connection& connection);
-  bool send_some(Connection& connection);
+  void serve(const std::stop_token& stop, PgConnection& connection);
+  bool send_some(PgConnection& connection);
   void wait(int socket, Clock::time_point until);
   Clock::time_point due();
 

@@ -157,7 +157,7 @@ TEST_F(NotificationChannelTest, ProgressArrivesWithoutOtherNotifications) {
 TEST_F(NotificationChannelTest, ListensOnlyForSubscribers) {
   const auto store = open(), other = open();
   const auto connections_after = [&](const char* command) {
-    constexpr Query kCount{
+    constexpr PgQuery kCount{
         "",
         "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND query = $1"};
     return outsider_->query(kCount, Params().text(command)).value().number(0, 0);

@@ -13,27 +13,27 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr Query kIdentity{"database_identity",
-                          "SELECT bucket_owner(), coalesce(lost_claim, ''), note_restore() IS "
-                          "NOT NULL FROM database_identity"};
-constexpr Query kNoteLostClaim{"note_lost_claim",
-                               "UPDATE database_identity SET lost_claim = nullif($1, '')"};
+constexpr PgQuery kIdentity{"database_identity",
+                            "SELECT bucket_owner(), coalesce(lost_claim, ''), note_restore() IS "
+                            "NOT NULL FROM database_identity"};
+constexpr PgQuery kNoteLostClaim{"note_lost_claim",
+                                 "UPDATE database_identity SET lost_claim = nullif($1, '')"};
 // Returns the place of the coordinators that ran last, and whether they still run. It returns
 // nothing if one of them has the place $1, or if their rows come from a dump.
-constexpr Query kOtherPlace{
+constexpr PgQuery kOtherPlace{
     "other_place",
     "WITH last AS (SELECT * FROM coordinator_buckets WHERE place <> '' AND seen_at > greatest("
     "(SELECT max(seen_at) FROM coordinator_buckets) - interval '30 seconds', "
     "(SELECT restored_at FROM origin))) "
     "SELECT place, seen_at > now() - interval '30 seconds' FROM last "
     "WHERE $1 NOT IN (SELECT place FROM last) ORDER BY seen_at DESC LIMIT 1"};
-constexpr Query kDeleteOtherPlaces{"forget_other_places",
-                                   "DELETE FROM coordinator_buckets WHERE place <> $1"};
-constexpr Query kAnyObject{
+constexpr PgQuery kDeleteOtherPlaces{"forget_other_places",
+                                     "DELETE FROM coordinator_buckets WHERE place <> $1"};
+constexpr PgQuery kAnyObject{
     "any_object",
     "SELECT key FROM artifact_objects WHERE upload_id IS NOT NULL AND block_digests IS NOT NULL "
     "LIMIT 1"};
-constexpr Query kKnowsKey{"knows_object_key", "SELECT key FROM artifact_objects WHERE key = $1"};
+constexpr PgQuery kKnowsKey{"knows_object_key", "SELECT key FROM artifact_objects WHERE key = $1"};
 
 base::Error not_ours() {
   return io::s3::storage_error(

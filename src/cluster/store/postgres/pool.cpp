@@ -11,7 +11,7 @@ base::Result<Pool::Lease> Pool::take() {
     }
     ++leased_;
     while (!idle_.empty()) {
-      std::unique_ptr<Connection> connection = std::move(idle_.back());
+      std::unique_ptr<PgConnection> connection = std::move(idle_.back());
       idle_.pop_back();
       if (connection->alive()) return Lease{std::move(connection), true};
     }
@@ -34,7 +34,7 @@ void Pool::give_back(Lease lease) {
 
 // If one idle connection was broken, the others probably are too.
 void Pool::close_idle() {
-  std::vector<std::unique_ptr<Connection>> dead;
+  std::vector<std::unique_ptr<PgConnection>> dead;
   const std::lock_guard lock(mutex_);
   dead.swap(idle_);
 }

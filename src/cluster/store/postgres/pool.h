@@ -22,7 +22,7 @@ class Pool {
   // Calls `use`, a function Result<T>(Connection&), and returns its result. Calls it again if a
   // reused connection turns out to be broken. REQUIRES: `use` is idempotent.
   template <class Use>
-  auto use(Use use) -> std::invoke_result_t<Use, Connection&> {
+  auto use(Use use) -> std::invoke_result_t<Use, PgConnection&> {
     const auto start = std::chrono::steady_clock::now();
     while (true) {
       auto lease = take();
@@ -40,13 +40,13 @@ class Pool {
   // Works like use(), for a function that may write. Fails at once while commits wait for a
   // synchronous standby that is gone.
   template <class Use>
-  auto write(Use change) -> std::invoke_result_t<Use, Connection&> {
+  auto write(Use change) -> std::invoke_result_t<Use, PgConnection&> {
     ZKP_CHECK(primary_->check_commits());
     return use(std::move(change));
   }
   // Works like write(), for a function that is not idempotent and is therefore never called again.
   template <class Use>
-  auto write_once(Use change) -> std::invoke_result_t<Use, Connection&> {
+  auto write_once(Use change) -> std::invoke_result_t<Use, PgConnection&> {
     ZKP_CHECK(primary_->check_commits());
     ZKP_TRY(Lease lease, take());
     auto result = change(*lease.connection);
@@ -56,18 +56,18 @@ class Pool {
   }
 
   // read() and write() run one idempotent query in its own transaction.
-  base::Result<Rows> read(const Query& query, const Params& params = {}) {
-    return use([&](Connection& connection) { return connection.query(query, params); });
+  base::Result<Rows> read(const PgQuery& query, const Params& params = {}) {
+    return use([&](PgConnection& connection) { return connection.query(query, params); });
   }
-  base::Result<Rows> write(const Query& query, const Params& params = {}) {
-    return write([&](Connection& connection) { return connection.query(query, params); });
+  base::Result<Rows> write(const PgQuery& query, const Params& params = {}) {
+    return write([&](PgConnection& connection) { return connection.query(query, params); });
   }
 
   [[nodiscard]] std::chrono::milliseconds call_timeout() const { return options_.call_timeout; }
 
  private:
   struct Lease {
-    std::unique_ptr<Connection> connection;
+    std::unique_ptr<PgConnection> connection;
     bool was_kept;  // The connection is reused, and was not opened for this lease.
   };
   base::Result<Lease> take();
@@ -79,7 +79,7 @@ class Pool {
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::vector<std::unique_ptr<Connection>> idle_;
+  std::vector<std::unique_ptr<PgConnection>> idle_;
   std::size_t leased_ = 0;
 };
 

@@ -4,7 +4,7 @@ namespace zkp::cluster::store::postgres {
 namespace {
 
 // All parts of a statement see the tables as they were before it.
-constexpr Query kAddApiKey{
+constexpr PgQuery kAddApiKey{
     "add_api_key", "WITH added AS (INSERT INTO api_keys (" ZKP_API_KEY_COLUMNS
                    ") VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $12) ON CONFLICT (id) DO NOTHING "
                    "RETURNING id, created_at, project), "
@@ -12,22 +12,22 @@ constexpr Query kAddApiKey{
                    "SELECT created_at, $10::text, project, $11::text FROM added) "
                    "SELECT id FROM added "
                    "UNION ALL SELECT id FROM api_keys WHERE id = $1 AND secret_hash = $4"};
-constexpr Query kApiKeys{"api_keys", "SELECT " ZKP_API_KEY_COLUMNS
-                                     " FROM api_keys WHERE $1::text IS NULL OR project = $1 "
-                                     "ORDER BY created_at, id COLLATE \"C\""};
-constexpr Query kRevokeApiKey{
+constexpr PgQuery kApiKeys{"api_keys", "SELECT " ZKP_API_KEY_COLUMNS
+                                       " FROM api_keys WHERE $1::text IS NULL OR project = $1 "
+                                       "ORDER BY created_at, id COLLATE \"C\""};
+constexpr PgQuery kRevokeApiKey{
     "revoke_api_key",
     "WITH revoked AS (UPDATE api_keys SET revoked_at = $2 WHERE id = $1 AND revoked_at IS NULL "
     "RETURNING project), logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $2, $3::text, project, $4::text FROM revoked) SELECT id FROM api_keys WHERE id = $1"};
-constexpr Query kAllowances{"allowances", "SELECT project, weight, most_slots FROM allowances"};
-constexpr Query kSetAllowance{"set_allowance",
-                              "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) "
-                              "ON CONFLICT (project) DO UPDATE SET weight = $2, most_slots = $3 "
-                              "WHERE (a.weight, a.most_slots) <> ($2, $3) RETURNING project) "
-                              "INSERT INTO audit_log (at, author, project, change) "
-                              "SELECT $4::timestamptz, $5::text, project, $6::text FROM changed"};
-constexpr Query kAuditLog{
+constexpr PgQuery kAllowances{"allowances", "SELECT project, weight, most_slots FROM allowances"};
+constexpr PgQuery kSetAllowance{"set_allowance",
+                                "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) "
+                                "ON CONFLICT (project) DO UPDATE SET weight = $2, most_slots = $3 "
+                                "WHERE (a.weight, a.most_slots) <> ($2, $3) RETURNING project) "
+                                "INSERT INTO audit_log (at, author, project, change) "
+                                "SELECT $4::timestamptz, $5::text, project, $6::text FROM changed"};
+constexpr PgQuery kAuditLog{
     "audit_log",
     "SELECT at, author, project, change, id FROM audit_log "
     "WHERE ($1::text IS NULL OR project = $1) AND id < $2 ORDER BY id DESC LIMIT $3"};
@@ -42,9 +42,9 @@ constexpr Query kAuditLog{
       "$3") " AND (" day ", circuit_id) > (" DAY("$4") ", $5) GROUP BY " day        \
                                                        ", circuit_id ORDER BY " day \
                                                        ", circuit_id LIMIT $6"
-constexpr Query kUsageByDay{"usage_by_day", USAGE_BY("day")};
-constexpr Query kUsageByCircuit{"usage_by_circuit", USAGE_BY(DAY("$2"))};
-constexpr Query kUsageTotals{
+constexpr PgQuery kUsageByDay{"usage_by_day", USAGE_BY("day")};
+constexpr PgQuery kUsageByCircuit{"usage_by_circuit", USAGE_BY(DAY("$2"))};
+constexpr PgQuery kUsageTotals{
     "usage_totals",
     "SELECT project COLLATE \"C\", substring(circuit_id FROM '^(?:.*:)?([^@/]+)'), " USAGE_SUMS
     " FROM usage_totals WHERE $2::text IS NULL OR project = $2 "
@@ -52,7 +52,7 @@ constexpr Query kUsageTotals{
 #undef USAGE_BY
 #undef DAY
 #undef USAGE_SUMS
-constexpr Query kHoldings{
+constexpr PgQuery kHoldings{
     "holdings",
     "SELECT * FROM (SELECT project, circuit_type, version, created_at, NULL AS deleted_at, "
     "0 AS file_bytes, circuit_digest, key_digest, program_digest, references_digest FROM circuits "
@@ -64,11 +64,11 @@ constexpr Query kHoldings{
 Params project_or_null(const std::optional<ProjectId>& project) {
   return project ? Params().text(project->value) : Params().null();
 }
-constexpr Query kAddWorkerTime{"add_worker_time", "SELECT add_worker_time($1, $2, $3, $4)"};
+constexpr PgQuery kAddWorkerTime{"add_worker_time", "SELECT add_worker_time($1, $2, $3, $4)"};
 
 class PostgresAccounts final : public AccountStore {
  public:
-  explicit PostgresAccounts(Database& database) : database_(database) {}
+  explicit PostgresAccounts(PgDatabase& database) : database_(database) {}
 
   base::Status add_api_key(const ApiKey& key, const Author& author) override {
     Params params;
@@ -114,8 +114,8 @@ class PostgresAccounts final : public AccountStore {
                                base::Duration time, base::Time now) override {
     Params params;
     params.text(project.value).text(circuit.to_string()).number(time.count()).time(now);
-    ZKP_CHECK(
-        database_.pool.write_once([&](Connection& c) { return c.query(kAddWorkerTime, params); }));
+    ZKP_CHECK(database_.pool.write_once(
+        [&](PgConnection& c) { return c.query(kAddWorkerTime, params); }));
     return {};
   }
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
@@ -127,7 +127,7 @@ class PostgresAccounts final : public AccountStore {
     }
     params.text(filter.after.circuit).count(filter.limit);
     using Entry = std::pair<UsageKey, Usage>;
-    const Query& query = filter.by_day ? kUsageByDay : kUsageByCircuit;
+    const PgQuery& query = filter.by_day ? kUsageByDay : kUsageByCircuit;
     ZKP_TRY(page.rows, database_.all<Entry>(read_usage_row, query, params));
     return page;
   }
@@ -144,12 +144,12 @@ class PostgresAccounts final : public AccountStore {
   }
 
  private:
-  Database& database_;
+  PgDatabase& database_;
 };
 
 }  // namespace
 
-std::unique_ptr<AccountStore> make_accounts(Database& database) {
+std::unique_ptr<AccountStore> make_accounts(PgDatabase& database) {
   return std::make_unique<PostgresAccounts>(database);
 }
 

@@ -6,6 +6,6 @@
 namespace zkp::cluster::store::postgres {
 
 // REQUIRES: the database outlives the result.
-std::unique_ptr<AccountStore> make_accounts(Database& database);
+std::unique_ptr<AccountStore> make_accounts(PgDatabase& database);
 
 }  // namespace zkp::cluster::store::postgres

@@ -15,7 +15,7 @@ namespace {
 using postgres::Contents;
 using postgres::NewContent;
 using postgres::Params;
-using postgres::Query;
+using postgres::PgQuery;
 using postgres::Rows;
 using postgres::StorageWatch;
 using postgres::Stored;
@@ -27,33 +27,33 @@ constexpr const char* kLinking = "linking";
 
 // A row of artifact_uploads is a "content" (contents.h): one stored copy of a file or part. It is
 // not a client's upload. A begun_at of '-infinity' marks it for deletion by drop_retired().
-constexpr Query kRemoveOld{"remove_old_uploads",
-                           "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
-                           "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
+constexpr PgQuery kRemoveOld{"remove_old_uploads",
+                             "DELETE FROM artifact_uploads u WHERE u.begun_at < $1 "
+                             "AND NOT EXISTS (SELECT FROM artifacts a WHERE a.upload_id = u.id)"};
 // If a concurrent upload or an earlier try has stored the file, that file keeps its content.
-constexpr Query kFinish{"finish_upload",
-                        "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
-                        "VALUES ($1, $2, $3, $4) "
-                        "ON CONFLICT (digest) DO UPDATE SET used_at = now()"};
-constexpr Query kTouch{"touch_artifact",
-                       "UPDATE artifacts SET used_at = now() WHERE digest = $1 RETURNING digest"};
-constexpr Query kListOld{"old_artifacts", "SELECT digest FROM artifacts WHERE used_at < $1"};
-constexpr Query kRemove{
+constexpr PgQuery kFinish{"finish_upload",
+                          "INSERT INTO artifacts (digest, upload_id, size_bytes, chunk_bytes) "
+                          "VALUES ($1, $2, $3, $4) "
+                          "ON CONFLICT (digest) DO UPDATE SET used_at = now()"};
+constexpr PgQuery kTouch{"touch_artifact",
+                         "UPDATE artifacts SET used_at = now() WHERE digest = $1 RETURNING digest"};
+constexpr PgQuery kListOld{"old_artifacts", "SELECT digest FROM artifacts WHERE used_at < $1"};
+constexpr PgQuery kRemove{
     "remove_artifact",
     "WITH file AS (DELETE FROM artifacts WHERE digest = $1 AND used_at < $2 RETURNING upload_id) "
     "UPDATE artifact_uploads SET begun_at = '-infinity' FROM file WHERE id = upload_id RETURNING "
     "id"};
-constexpr Query kFinishPart{
+constexpr PgQuery kFinishPart{
     "finish_part",
     "INSERT INTO artifact_parts (part_of, number, upload_id, size_bytes, chunk_bytes) "
     "VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING"};
-constexpr Query kPartsOf{"parts_of", "SELECT number FROM artifact_parts WHERE part_of = $1"};
-constexpr Query kWithParts{
+constexpr PgQuery kPartsOf{"parts_of", "SELECT number FROM artifact_parts WHERE part_of = $1"};
+constexpr PgQuery kWithParts{
     "uploads_with_parts",
     "SELECT DISTINCT part_of::text FROM artifact_uploads WHERE part_of IS NOT NULL"};
-constexpr Query kContentsOf{"contents_of_upload",
-                            "SELECT id FROM artifact_uploads WHERE part_of = $1"};
-constexpr Query kRemovePart{"remove_part", "DELETE FROM artifact_uploads WHERE id = $1"};
+constexpr PgQuery kContentsOf{"contents_of_upload",
+                              "SELECT id FROM artifact_uploads WHERE part_of = $1"};
+constexpr PgQuery kRemovePart{"remove_part", "DELETE FROM artifact_uploads WHERE id = $1"};
 
 class PostgresUpload final : public ArtifactStore::Upload {
  public:
@@ -267,7 +267,7 @@ class PostgresArtifacts final : public ArtifactStore {
 base::Result<std::unique_ptr<ArtifactStore>> open_postgres_artifacts(const PostgresOptions& options,
                                                                      const ObjectStorage& objects) {
   const auto primary = postgres::Primary::of(options);
-  ZKP_TRY(const std::unique_ptr<postgres::Connection> connection, primary->connect());
+  ZKP_TRY(const std::unique_ptr<postgres::PgConnection> connection, primary->connect());
   ZKP_CHECK(postgres::migrate(*connection));
   return std::unique_ptr<ArtifactStore>(std::make_unique<PostgresArtifacts>(options, objects));
 }

@@ -75,7 +75,7 @@ void backlog(benchmark::State& state) {
     const BacklogSql sql{"(lpad(to_hex(ms), 12, '0') || '70008000000000000000')::uuid",
                          "to_timestamp(ms / 1e3)"};
     options.call_timeout = std::chrono::hours(1);
-    const auto connection = postgres::Connection::open(options).value();
+    const auto connection = postgres::PgConnection::open(options).value();
     for (const std::string& script :
          {insert_backlog(sql, 11 * waiting, waiting, true), insert_backlog(sql, waiting, 0, false),
           std::string("VACUUM ANALYZE"), std::string("CHECKPOINT")}) {

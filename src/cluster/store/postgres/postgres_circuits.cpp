@@ -7,32 +7,32 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-constexpr Query kFindCircuit{"find_circuit",
-                             "SELECT " ZKP_CIRCUIT_COLUMNS " FROM circuits c WHERE id = $1"};
-constexpr Query kFindCircuitByKey{"find_circuit_by_key",
+constexpr PgQuery kFindCircuit{"find_circuit",
+                               "SELECT " ZKP_CIRCUIT_COLUMNS " FROM circuits c WHERE id = $1"};
+constexpr PgQuery kFindCircuitByKey{"find_circuit_by_key",
+                                    "SELECT " ZKP_CIRCUIT_COLUMNS
+                                    " FROM circuits c WHERE key_digest = $1 AND ready "
+                                    "AND project IN ('', $2) "
+                                    "AND (cardinality($3::text[]) = 0 OR circuit_type = ANY ($3)) "
+                                    "ORDER BY failure <> '', timing <> 'uniform', id LIMIT 1"};
+constexpr PgQuery kCurrentCircuit{"current_circuit",
                                   "SELECT " ZKP_CIRCUIT_COLUMNS
-                                  " FROM circuits c WHERE key_digest = $1 AND ready "
-                                  "AND project IN ('', $2) "
-                                  "AND (cardinality($3::text[]) = 0 OR circuit_type = ANY ($3)) "
-                                  "ORDER BY failure <> '', timing <> 'uniform', id LIMIT 1"};
-constexpr Query kCurrentCircuit{"current_circuit",
-                                "SELECT " ZKP_CIRCUIT_COLUMNS
-                                " FROM circuit_names m JOIN circuits c ON c.project = m.project "
-                                "AND c.circuit_type = m.circuit_type AND c.version = m.version "
-                                "WHERE m.project = $1 AND m.circuit_type = $2"};
-constexpr Query kDeletedCircuit{"deleted_circuit",
-                                "SELECT " ZKP_DELETED_CIRCUIT_COLUMNS
-                                " FROM deleted_circuits c "
-                                "WHERE (id = $1 OR key_digest = $1) AND (project = $2) IS TRUE "
-                                "ORDER BY circuit_type COLLATE \"C\", version LIMIT 1"};
+                                  " FROM circuit_names m JOIN circuits c ON c.project = m.project "
+                                  "AND c.circuit_type = m.circuit_type AND c.version = m.version "
+                                  "WHERE m.project = $1 AND m.circuit_type = $2"};
+constexpr PgQuery kDeletedCircuit{"deleted_circuit",
+                                  "SELECT " ZKP_DELETED_CIRCUIT_COLUMNS
+                                  " FROM deleted_circuits c "
+                                  "WHERE (id = $1 OR key_digest = $1) AND (project = $2) IS TRUE "
+                                  "ORDER BY circuit_type COLLATE \"C\", version LIMIT 1"};
 
 // COLLATE "C" sorts by bytes, like SQLite, and not by the language of the database.
-constexpr Query kCircuitsOfType{"circuits_of_type",
-                                "SELECT " ZKP_LISTED_CIRCUIT_COLUMNS
-                                " FROM circuits c WHERE project = $1 AND circuit_type = $2 "
-                                "ORDER BY version DESC, created_at DESC, id COLLATE \"C\" DESC "
-                                "LIMIT $3"};
-constexpr Query kRegisteredCircuits{
+constexpr PgQuery kCircuitsOfType{"circuits_of_type",
+                                  "SELECT " ZKP_LISTED_CIRCUIT_COLUMNS
+                                  " FROM circuits c WHERE project = $1 AND circuit_type = $2 "
+                                  "ORDER BY version DESC, created_at DESC, id COLLATE \"C\" DESC "
+                                  "LIMIT $3"};
+constexpr PgQuery kRegisteredCircuits{
     "registered_circuits",
     "SELECT " ZKP_LISTED_CIRCUIT_COLUMNS
     " FROM circuits c WHERE c.project = $1 AND c.circuit_type COLLATE \"C\" > $2 "
@@ -41,34 +41,34 @@ constexpr Query kRegisteredCircuits{
     "(SELECT max(l.version) FROM circuits l "
     "WHERE l.project = c.project AND l.circuit_type = c.circuit_type)) "
     "ORDER BY c.circuit_type COLLATE \"C\" LIMIT $3"};
-constexpr Query kExistingNames{
+constexpr PgQuery kExistingNames{
     "existing_names",
     "SELECT name FROM unnest($2::text[]) name WHERE (SELECT max(c.version) FROM circuits c "
     "WHERE c.project = $1 AND c.circuit_type = name) IS NOT NULL"};
 // The query returns one row with the totals even if there are no digests.
-constexpr Query kInventory{
+constexpr PgQuery kInventory{
     "inventory",
     "SELECT t.versions, t.file_bytes, name, "
     "(SELECT f.uses FROM project_files f WHERE f.digest = name AND f.project = $1), "
     "is_file_used(name) FROM (SELECT) one LEFT JOIN project_totals t ON t.project = $1 "
     "LEFT JOIN unnest($2::text[]) name ON true"};
-constexpr Query kFilesOfCircuits{
+constexpr PgQuery kFilesOfCircuits{
     "files_of_circuits",
     "SELECT DISTINCT digest FROM circuits CROSS JOIN LATERAL "
     "(VALUES (circuit_digest), (key_digest), (program_digest), (references_digest)) f (digest) "
     "WHERE digest <> ''"};
 
-constexpr Query kRegisterVersion{
+constexpr PgQuery kRegisterVersion{
     "register_version",
     "SELECT outcome, registered_id, versions, bytes, more_bytes, "
     "set_timing(registered_id, $18, $10, $12), add_flaw(registered_id, $19) "
     "FROM register_version($1, $2, $3, "
     "$4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17)"};
-constexpr Query kSetReferences{
+constexpr PgQuery kSetReferences{
     "set_references",
     "SELECT outcome, bytes, more_bytes FROM set_references($1, $2, $3, $4, $5, $6, $7)"};
 // Only a real change is logged: all parts of a statement see the tables as they were before it.
-constexpr Query kSetCurrent{
+constexpr PgQuery kSetCurrent{
     "set_current",
     "WITH change AS MATERIALIZED (SELECT set_current_version($1, $2, $3, $4) AS applied), "
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
@@ -76,31 +76,31 @@ constexpr Query kSetCurrent{
     "WHERE applied AND n.project = $1 AND n.circuit_type = $2 AND n.version <> $4) "
     "SELECT applied FROM change"};
 // The condition matches statement::has_final_names().
-constexpr Query kSetInputs{
+constexpr PgQuery kSetInputs{
     "set_inputs",
     "UPDATE circuits SET inputs_json = "
     "CASE WHEN inputs_json LIKE '%\"dimensions\":%' THEN inputs_json ELSE $2 END "
     "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
-constexpr Query kDeleteCircuits{
+constexpr PgQuery kDeleteCircuits{
     "delete_circuits",
     "WITH deletion AS MATERIALIZED (SELECT * FROM delete_circuits($1, $2, $3, $4, $5)), "
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $5, $6::text, $1, $7::text FROM deletion WHERE outcome = 'deleted') "
     "SELECT outcome, unfinished FROM deletion"};
 
-constexpr Query kChargeBuiltIn{"charge_built_in", "SELECT charge_built_in($1, $2, $3, $4)"};
+constexpr PgQuery kChargeBuiltIn{"charge_built_in", "SELECT charge_built_in($1, $2, $3, $4)"};
 // The minimum of a range is one index lookup. With EXISTS, the planner would read all pending tasks
 // if most of them had the same circuit.
-constexpr Query kWantedCircuits{
+constexpr PgQuery kWantedCircuits{
     "wanted_circuits",
     "SELECT " ZKP_CIRCUIT_COLUMNS
     " FROM circuits c WHERE NOT ready AND failure = '' AND (SELECT min(t.circuit_id) FROM tasks t "
     "WHERE t.status = 'pending' AND t.circuit_id BETWEEN c.id AND c.id) IS NOT NULL "
     "ORDER BY id COLLATE \"C\""};
-constexpr Query kPublishCircuit{"publish_circuit",
-                                "SELECT publish_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"};
-constexpr Query kFailCircuit{"fail_circuit",
-                             "SELECT id::text FROM fail_circuit($1, $2, $3, $4, $5) id"};
+constexpr PgQuery kPublishCircuit{
+    "publish_circuit", "SELECT publish_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"};
+constexpr PgQuery kFailCircuit{"fail_circuit",
+                               "SELECT id::text FROM fail_circuit($1, $2, $3, $4, $5) id"};
 
 std::vector<std::string> digests_in(const VersionLimits& limits) {
   std::vector<std::string> files;
@@ -136,7 +136,7 @@ base::Result<CircuitId> read_registered(const Rows& rows, const VersionLimits& l
 
 class PostgresCircuits final : public CircuitStore {
  public:
-  explicit PostgresCircuits(Database& database) : database_(database) {}
+  explicit PostgresCircuits(PgDatabase& database) : database_(database) {}
 
   base::Result<Circuit> find_circuit(const CircuitId& id) override {
     return find_one(kFindCircuit, Params().text(id.to_string()), no_circuit(id.to_string()));
@@ -247,7 +247,7 @@ class PostgresCircuits final : public CircuitStore {
         .counts(versions)
         .counts(sizes);
     params.time(deletion.at).text(deletion.author.name).text(deletion.audit_entry().change);
-    const Turns::Turn turn(database_.turns, deletion.name.project.value);
+    const ProjectTurns::Turn turn(database_.turns, deletion.name.project.value);
     ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kDeleteCircuits, params));
     const std::string outcome = rows.text(0, 0);
     return deletion.check({.all_exist = outcome != "missing",
@@ -307,22 +307,23 @@ class PostgresCircuits final : public CircuitStore {
   }
 
  private:
-  base::Result<Circuit> find_one(const Query& query, const Params& params, base::Error not_found) {
+  base::Result<Circuit> find_one(const PgQuery& query, const Params& params,
+                                 base::Error not_found) {
     ZKP_TRY(const Rows rows, database_.pool.read(query, params));
     if (rows.empty()) return not_found;
     return read_circuit(rows[0]);
   }
-  base::Result<std::set<std::string>> query_texts(const Query& query, const Params& params) {
+  base::Result<std::set<std::string>> query_texts(const PgQuery& query, const Params& params) {
     ZKP_TRY(const auto texts, database_.all<std::string>(read_text, query, params));
     return std::set(texts.begin(), texts.end());
   }
 
-  Database& database_;
+  PgDatabase& database_;
 };
 
 }  // namespace
 
-std::unique_ptr<CircuitStore> make_circuits(Database& database) {
+std::unique_ptr<CircuitStore> make_circuits(PgDatabase& database) {
   return std::make_unique<PostgresCircuits>(database);
 }
 

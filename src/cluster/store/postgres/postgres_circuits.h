@@ -6,6 +6,6 @@
 namespace zkp::cluster::store::postgres {
 
 // REQUIRES: the database outlives the result.
-std::unique_ptr<CircuitStore> make_circuits(Database& database);
+std::unique_ptr<CircuitStore> make_circuits(PgDatabase& database);
 
 }  // namespace zkp::cluster::store::postgres

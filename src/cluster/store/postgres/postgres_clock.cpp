@@ -3,17 +3,17 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-constexpr Query kReadClock{"read_clock",
-                           "SELECT marked_at, database_time, steady_since, clock_timestamp(), "
-                           "(SELECT retention_ms FROM retention) "
-                           "FROM (SELECT) one LEFT JOIN clock_mark ON true"};
-constexpr Query kClockGaps{"clock_gaps", "SELECT began, ended FROM clock_gaps ORDER BY began"};
-constexpr Query kSetRetention{"set_retention", "SELECT set_retention($1, $2)"};
-constexpr Query kMarkClock{"mark_clock", "SELECT mark_clock($1, $2, $3, $4, $5, $6)"};
+constexpr PgQuery kReadClock{"read_clock",
+                             "SELECT marked_at, database_time, steady_since, clock_timestamp(), "
+                             "(SELECT retention_ms FROM retention) "
+                             "FROM (SELECT) one LEFT JOIN clock_mark ON true"};
+constexpr PgQuery kClockGaps{"clock_gaps", "SELECT began, ended FROM clock_gaps ORDER BY began"};
+constexpr PgQuery kSetRetention{"set_retention", "SELECT set_retention($1, $2)"};
+constexpr PgQuery kMarkClock{"mark_clock", "SELECT mark_clock($1, $2, $3, $4, $5, $6)"};
 
 class PostgresClock final : public ClockStore {
  public:
-  explicit PostgresClock(Database& database) : database_(database) {}
+  explicit PostgresClock(PgDatabase& database) : database_(database) {}
 
   base::Result<ClockReading> read() override {
     ZKP_TRY(const Rows rows, database_.pool.read(kReadClock));
@@ -39,12 +39,12 @@ class PostgresClock final : public ClockStore {
   }
 
  private:
-  Database& database_;
+  PgDatabase& database_;
 };
 
 }  // namespace
 
-std::unique_ptr<ClockStore> make_clock(Database& database) {
+std::unique_ptr<ClockStore> make_clock(PgDatabase& database) {
   return std::make_unique<PostgresClock>(database);
 }
 

@@ -6,6 +6,6 @@
 namespace zkp::cluster::store::postgres {
 
 // REQUIRES: the database outlives the result.
-std::unique_ptr<ClockStore> make_clock(Database& database);
+std::unique_ptr<ClockStore> make_clock(PgDatabase& database);
 
 }  // namespace zkp::cluster::store::postgres

@@ -3,22 +3,23 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-constexpr Query kKeyStanding{
+constexpr PgQuery kKeyStanding{
     "key_standing",
     "SELECT setup_kind, coalesce((SELECT flaw FROM version_flaws WHERE id = v.id), '') "
     "FROM versions_with_key($1, $2, $3) v "
     "UNION SELECT 'revoked', '' FROM revocations_of($1, $2, $3)"};
-constexpr Query kLowerLabel{"lower_label", "SELECT lower_label($1, $2, $3, $4, $5, $6, $7, $8)"};
-constexpr Query kRestoreLabel{"restore_label", "SELECT restore_label($1, $2, $3, $4, $5, $6, $7)"};
-constexpr Query kUnjudged{"unjudged", "SELECT id FROM unjudged_versions"};
-constexpr Query kMarkJudged{"mark_judged", "DELETE FROM unjudged_versions WHERE id = $1"};
-constexpr Query kSetRevoked{"set_revoked", "SELECT set_revoked($1, $2, $3, $4, $5, $6, $7)"};
-constexpr Query kVersionsWithKey{
+constexpr PgQuery kLowerLabel{"lower_label", "SELECT lower_label($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr PgQuery kRestoreLabel{"restore_label",
+                                "SELECT restore_label($1, $2, $3, $4, $5, $6, $7)"};
+constexpr PgQuery kUnjudged{"unjudged", "SELECT id FROM unjudged_versions"};
+constexpr PgQuery kMarkJudged{"mark_judged", "DELETE FROM unjudged_versions WHERE id = $1"};
+constexpr PgQuery kSetRevoked{"set_revoked", "SELECT set_revoked($1, $2, $3, $4, $5, $6, $7)"};
+constexpr PgQuery kVersionsWithKey{
     "versions_with_key",
     "SELECT id FROM versions_with_key($1, $2, $3) ORDER BY circuit_type COLLATE \"C\", version"};
-constexpr Query kUnfinishedWithKey{"unfinished_with_key",
-                                   "SELECT id::text FROM unfinished_with_key($1, $2, $3, $4) id"};
-constexpr Query kCancelSome{"cancel_some", "SELECT id::text FROM cancel_some($1, $2) id"};
+constexpr PgQuery kUnfinishedWithKey{"unfinished_with_key",
+                                     "SELECT id::text FROM unfinished_with_key($1, $2, $3, $4) id"};
+constexpr PgQuery kCancelSome{"cancel_some", "SELECT id::text FROM cancel_some($1, $2) id"};
 
 Params key_params(const ProjectKey& key) {
   return Params().text(key.project.value).text(key.digest).text(key.verification_key_json);
@@ -30,45 +31,45 @@ Params with_entry(Params params, const AuditEntry& entry) {
 
 }  // namespace
 
-base::Result<KeyStanding> read_standing(Database& database, const ProjectKey& key) {
+base::Result<KeyStanding> read_standing(PgDatabase& database, const ProjectKey& key) {
   ZKP_TRY(const auto all,
           database.all<KeyStanding>(read_key_standing, kKeyStanding, key_params(key)));
   return worst_of(all);
 }
 
-base::Status write_lower_label(Database& database, const LabelChange& change) {
+base::Status write_lower_label(PgDatabase& database, const LabelChange& change) {
   const Params params = key_params(change.key).text(name_of(change.label)).text(change.flaw);
   ZKP_CHECK(
       run_separately(database.lock_pool, kLowerLabel, with_entry(params, change.audit_entry())));
   return {};
 }
 
-base::Status write_restored_label(Database& database, const LabelRestoration& restoration) {
+base::Status write_restored_label(PgDatabase& database, const LabelRestoration& restoration) {
   const Params params = key_params(restoration.key).text(name_of(restoration.label));
   ZKP_CHECK(run_separately(database.lock_pool, kRestoreLabel,
                            with_entry(params, restoration.audit_entry())));
   return {};
 }
 
-base::Result<std::vector<CircuitId>> read_unjudged(Database& database) {
+base::Result<std::vector<CircuitId>> read_unjudged(PgDatabase& database) {
   return database.all<CircuitId>(read_circuit_id, kUnjudged);
 }
 
-base::Status write_judged(Database& database, const CircuitId& id) {
+base::Status write_judged(PgDatabase& database, const CircuitId& id) {
   ZKP_CHECK(database.pool.write(kMarkJudged, Params().text(id.to_string())));
   return {};
 }
 
-base::Result<std::vector<CircuitId>> write_revocation(Database& database,
+base::Result<std::vector<CircuitId>> write_revocation(PgDatabase& database,
                                                       const Revocation& revocation) {
   const Params params = key_params(revocation.key).flag(revocation.is_revoked);
-  const Turns::Turn turn(database.turns, revocation.key.project.value);
+  const ProjectTurns::Turn turn(database.turns, revocation.key.project.value);
   ZKP_CHECK(run_separately(database.lock_pool, kSetRevoked,
                            with_entry(params, revocation.audit_entry())));
   return database.all<CircuitId>(read_circuit_id, kVersionsWithKey, key_params(revocation.key));
 }
 
-base::Result<std::size_t> cancel_unfinished(Database& database, const ProjectKey& key,
+base::Result<std::size_t> cancel_unfinished(PgDatabase& database, const ProjectKey& key,
                                             base::Time now) {
   const Params params = key_params(key).count(kCancelledAtOnce);
   for (std::size_t total = 0;;) {

@@ -6,14 +6,14 @@
 // PostgreSQL's implementation of the functions of CircuitStore for labels and revocations.
 namespace zkp::cluster::store::postgres {
 
-base::Result<KeyStanding> read_standing(Database& database, const ProjectKey& key);
-base::Status write_lower_label(Database& database, const LabelChange& change);
-base::Status write_restored_label(Database& database, const LabelRestoration& restoration);
-base::Result<std::vector<CircuitId>> read_unjudged(Database& database);
-base::Status write_judged(Database& database, const CircuitId& id);
-base::Result<std::vector<CircuitId>> write_revocation(Database& database,
+base::Result<KeyStanding> read_standing(PgDatabase& database, const ProjectKey& key);
+base::Status write_lower_label(PgDatabase& database, const LabelChange& change);
+base::Status write_restored_label(PgDatabase& database, const LabelRestoration& restoration);
+base::Result<std::vector<CircuitId>> read_unjudged(PgDatabase& database);
+base::Status write_judged(PgDatabase& database, const CircuitId& id);
+base::Result<std::vector<CircuitId>> write_revocation(PgDatabase& database,
                                                       const Revocation& revocation);
-base::Result<std::size_t> cancel_unfinished(Database& database, const ProjectKey& key,
+base::Result<std::size_t> cancel_unfinished(PgDatabase& database, const ProjectKey& key,
                                             base::Time now);
 
 }  // namespace zkp::cluster::store::postgres

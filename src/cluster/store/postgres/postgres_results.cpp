@@ -3,19 +3,19 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-constexpr Query kReadStream{
+constexpr PgQuery kReadStream{
     "read_stream",
     "SELECT " ZKP_OUTLINE_COLUMNS("octet_length") ", s.entry_position, s.entry_tag, (SELECT note_restore()) "
     "FROM read_stream($1, $2, $3) s LEFT JOIN LATERAL "
 "(SELECT * FROM tasks o WHERE o.id = s.task_id OFFSET 0) t ON true "
 "ORDER BY s.entry_tag IS NOT NULL, s.entry_position"};
-constexpr Query kStreamHeads{
+constexpr PgQuery kStreamHeads{
     "stream_heads", "SELECT project, stream_head(project) FROM unnest($1::text[]) project"};
 
 // Tasks get their positions when their usage is counted, so each call counts first.
 class PostgresResults final : public ResultStore {
  public:
-  explicit PostgresResults(Database& database) : database_(database) {}
+  explicit PostgresResults(PgDatabase& database) : database_(database) {}
 
   base::Result<StreamPiece> read(const ProjectId& project, std::uint64_t first,
                                  std::size_t limit) override {
@@ -49,12 +49,12 @@ class PostgresResults final : public ResultStore {
   }
 
  private:
-  Database& database_;
+  PgDatabase& database_;
 };
 
 }  // namespace
 
-std::unique_ptr<ResultStore> make_results(Database& database) {
+std::unique_ptr<ResultStore> make_results(PgDatabase& database) {
   return std::make_unique<PostgresResults>(database);
 }
 

@@ -77,7 +77,7 @@ class PostgresStore final : public Store {
 }  // namespace postgres
 
 base::Status check_is_used(const PostgresOptions& options) {
-  ZKP_TRY(const std::unique_ptr<postgres::Connection> connection,
+  ZKP_TRY(const std::unique_ptr<postgres::PgConnection> connection,
           postgres::Primary::of(options)->connect());
   ZKP_TRY(const bool is_empty, postgres::is_empty(*connection));
   if (!is_empty) return {};
@@ -88,7 +88,7 @@ base::Status check_is_used(const PostgresOptions& options) {
 
 base::Result<std::unique_ptr<Store>> open_postgres_store(const PostgresOptions& options) {
   const auto primary = postgres::Primary::of(options);
-  ZKP_TRY(const std::unique_ptr<postgres::Connection> connection, primary->connect());
+  ZKP_TRY(const std::unique_ptr<postgres::PgConnection> connection, primary->connect());
   ZKP_CHECK(postgres::migrate(*connection));
   return std::unique_ptr<Store>(std::make_unique<postgres::PostgresStore>(options));
 }

@@ -15,31 +15,32 @@ using base::Time;
 using task::Status;
 using task::Task;
 
-constexpr Query kCancel{"cancel",
-                        "SELECT " ZKP_TASK_COLUMNS
-                        ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
-constexpr Query kAttempts{
+constexpr PgQuery kCancel{"cancel",
+                          "SELECT " ZKP_TASK_COLUMNS
+                          ", c.applied FROM cancel_task($1, $2) c, LATERAL (SELECT (c.task).*) t"};
+constexpr PgQuery kAttempts{
     "attempts", "SELECT " ZKP_ATTEMPT_COLUMNS " FROM attempts WHERE task_id = $1 ORDER BY attempt"};
-constexpr Query kHistory{"history", "SELECT " ZKP_TASK_COLUMNS
-                                    ", a.* FROM tasks t LEFT JOIN (SELECT " ZKP_ATTEMPT_COLUMNS
-                                    " FROM attempts WHERE task_id = $1) a ON true WHERE t.id = $1"};
-constexpr Query kInputsOf{"inputs_of", "SELECT task_id::text, sealed FROM inputs_of($1)"};
-constexpr Query kUnfinishedOf{
+constexpr PgQuery kHistory{"history",
+                           "SELECT " ZKP_TASK_COLUMNS
+                           ", a.* FROM tasks t LEFT JOIN (SELECT " ZKP_ATTEMPT_COLUMNS
+                           " FROM attempts WHERE task_id = $1) a ON true WHERE t.id = $1"};
+constexpr PgQuery kInputsOf{"inputs_of", "SELECT task_id::text, sealed FROM inputs_of($1)"};
+constexpr PgQuery kUnfinishedOf{
     "unfinished_of", "SELECT " ZKP_TASK_COLUMNS ", u.expected_signals, " ZKP_READY_KEY_COLUMN
                      " FROM unfinished_of($1) u, LATERAL (SELECT (u.task).*) t"};
 
-constexpr Query kFindAll{"find_all", "SELECT " ZKP_TASK_COLUMNS " FROM tasks_with_ids($1, $2) t"};
+constexpr PgQuery kFindAll{"find_all", "SELECT " ZKP_TASK_COLUMNS " FROM tasks_with_ids($1, $2) t"};
 // This query does not call tasks_with_ids(), because a function would read the proofs.
-constexpr Query kOutlines{
+constexpr PgQuery kOutlines{
     "outlines", "SELECT " ZKP_OUTLINE_COLUMNS("octet_length") " FROM unnest($2::uuid[]) wanted, "
     "LATERAL (SELECT * FROM tasks o WHERE o.id = wanted OFFSET 0) t WHERE t.project = $1"};
-constexpr Query kSearch{
+constexpr PgQuery kSearch{
     "search",
     "SELECT " ZKP_TASK_COLUMNS
     ", s.is_match FROM search_tasks($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) s, "
     "LATERAL (SELECT (s.task).*) t ORDER BY t.id DESC"};
 // This scan is much quicker for each task that does not match, but has no limit on their number.
-constexpr Query kSearchStatusAndType{
+constexpr PgQuery kSearchStatusAndType{
     "search_status_and_type",
     "SELECT " ZKP_TASK_COLUMNS
     " FROM tasks t WHERE (t.status, t.id) < ($4, $2) AND t.status >= $4 "
@@ -47,34 +48,34 @@ constexpr Query kSearchStatusAndType{
 // The names are in the order of SearchIndex.
 constexpr std::array kIndexNames = {"labels", "status", "circuit_type", "project"};
 
-constexpr Query kInFlight{"in_flight", "SELECT " ZKP_TASK_COLUMNS
-                                       " FROM tasks t WHERE t.status IN ('assigned', 'running') "
-                                       "ORDER BY t.id"};
+constexpr PgQuery kInFlight{"in_flight", "SELECT " ZKP_TASK_COLUMNS
+                                         " FROM tasks t WHERE t.status IN ('assigned', 'running') "
+                                         "ORDER BY t.id"};
 #define HEADS(source)                                                                   \
   "SELECT " ZKP_TASK_COLUMNS                                                            \
   ", h.has_key, h.key_digest, h.memory_bytes, h.weight, h.most_slots, h.proof_system, " \
   "h.is_partial FROM " source " h, LATERAL (SELECT (h.task).*) t ORDER BY t.queue_rank, t.id"
-constexpr Query kQueueHeads{"queue_heads", HEADS("heads_of(NULL, $1, $2, $3, $4)")};
-constexpr Query kHeadsOfProjects{
+constexpr PgQuery kQueueHeads{"queue_heads", HEADS("heads_of(NULL, $1, $2, $3, $4)")};
+constexpr PgQuery kHeadsOfProjects{
     "heads_of_projects",
     HEADS("(SELECT unnest($5::text[]) UNION SELECT (SELECT q.project COLLATE \"default\" FROM "
           "queued_tasks q WHERE q.id = given.id) FROM unnest($6::uuid[]) given (id)) p (name), "
           "heads_of(coalesce(p.name, ''), $1, $2, $3, $4)")};
 #undef HEADS
-constexpr Query kNextDue{
+constexpr PgQuery kNextDue{
     "next_due",
     "SELECT least((SELECT min(deadline_at) FROM tasks WHERE finished_at IS NULL AND deadline_at IS "
     "NOT NULL), (SELECT min(not_before) FROM tasks WHERE status = 'pending' AND not_before > $1 "
     "AND not_before <> created_at))"};
-constexpr Query kCount{
+constexpr PgQuery kCount{
     "count",
     "SELECT total_count('pending'), total_count('assigned'), total_count('running'), "
     "total_count('completed'), total_count('failed'), total_count('cancelled')"};
 // The order of the ids is the order of submission.
-constexpr Query kOldestPending{
+constexpr PgQuery kOldestPending{
     "oldest_pending",
     "SELECT created_at FROM tasks WHERE id = (SELECT id FROM queued_tasks ORDER BY id LIMIT 1)"};
-constexpr Query kUnfinished{
+constexpr PgQuery kUnfinished{
     "unfinished",
     "SELECT n.tasks, n.memory_floor_bytes, c.memory_bytes, c.constraint_count, u.proofs, "
     "u.worker_ms, c.proof_system FROM (SELECT circuit_id, memory_floor_bytes, count(*) AS tasks "
@@ -87,29 +88,29 @@ constexpr Query kUnfinished{
     "worker_ms "
     "FROM usage_totals WHERE circuit_id = n.circuit_id) u"};
 
-constexpr Query kClaimAll{"claim_all", "SELECT id::text FROM claim_all($1, $2, $3, $4, $5) id"};
-constexpr Query kStartAll{"start_tasks", "SELECT id::text FROM start_tasks($1, $2, $3, $4) id"};
-constexpr Query kProgress{"progress",
-                          "SELECT task_id::text, task_status FROM note_progress($1, $2, $3, $4)"};
-constexpr Query kCompleteAll{
+constexpr PgQuery kClaimAll{"claim_all", "SELECT id::text FROM claim_all($1, $2, $3, $4, $5) id"};
+constexpr PgQuery kStartAll{"start_tasks", "SELECT id::text FROM start_tasks($1, $2, $3, $4) id"};
+constexpr PgQuery kProgress{"progress",
+                            "SELECT task_id::text, task_status FROM note_progress($1, $2, $3, $4)"};
+constexpr PgQuery kCompleteAll{
     "complete_tasks", "SELECT id::text FROM complete_tasks($1, $2, $3, $4, $5, $6, $7, $8, $9) id"};
-constexpr Query kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
-constexpr Query kLose{"lose", "SELECT lose_task($1, $2, $3, $4, $5, $6, $7, $8)"};
-constexpr Query kFail{"fail", "SELECT fail_task($1, $2, $3, $4, $5, $6)"};
-constexpr Query kFailOverdue{"fail_overdue",
-                             "SELECT id::text FROM fail_overdue($1, $2, $3, $4, $5) id"};
-constexpr Query kHashKeys{"hash_keys",
-                          "SELECT hash_keys_of(ARRAY(SELECT t.id FROM unnest($2::text[]) k, "
-                          "task_with_key($1, k) t))"};
-constexpr Query kHashNextKeys{"hash_next_keys", "SELECT hash_next_keys($1)"};
-constexpr Query kRemoveFinished{"remove_finished", "SELECT remove_finished($1, $2, $3)"};
+constexpr PgQuery kRelease{"release", "SELECT release_task($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr PgQuery kLose{"lose", "SELECT lose_task($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr PgQuery kFail{"fail", "SELECT fail_task($1, $2, $3, $4, $5, $6)"};
+constexpr PgQuery kFailOverdue{"fail_overdue",
+                               "SELECT id::text FROM fail_overdue($1, $2, $3, $4, $5) id"};
+constexpr PgQuery kHashKeys{"hash_keys",
+                            "SELECT hash_keys_of(ARRAY(SELECT t.id FROM unnest($2::text[]) k, "
+                            "task_with_key($1, k) t))"};
+constexpr PgQuery kHashNextKeys{"hash_next_keys", "SELECT hash_next_keys($1)"};
+constexpr PgQuery kRemoveFinished{"remove_finished", "SELECT remove_finished($1, $2, $3)"};
 
 // Begins the call of a transition with the term, the ids and the attempts of these requests.
 //
 // A statement for several tasks locks them in order, but two such statements in one transaction
 // would not. Such a statement therefore gets its own transaction.
 template <class Request>
-Call call_for_all(const Query& query, Term term, const std::vector<Request>& requests) {
+Call call_for_all(const PgQuery& query, Term term, const std::vector<Request>& requests) {
   std::vector<TaskId> ids;
   std::vector<std::uint64_t> attempts;
   for (const Request& request : requests) {
@@ -122,7 +123,7 @@ Call call_for_all(const Query& query, Term term, const std::vector<Request>& req
   return call;
 }
 
-Call call_for_one(const Query& query, Term term, const TaskId& id, Attempt attempt) {
+Call call_for_one(const PgQuery& query, Term term, const TaskId& id, Attempt attempt) {
   Call call{&query, {}, Call::Turn::one_task, id.to_string()};
   call.params.count(term.value).id(id).count(attempt.value);
   return call;
@@ -136,7 +137,7 @@ base::Result<Notification> read_changed_task(const Row& row) {
 
 class PostgresTasks final : public TaskStore {
  public:
-  explicit PostgresTasks(Database& database) : database_(database) {}
+  explicit PostgresTasks(PgDatabase& database) : database_(database) {}
 
   base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) override {
     return postgres::submit(database_, submission, max_pending);
@@ -259,7 +260,7 @@ class PostgresTasks final : public TaskStore {
   }
   base::Result<Activity> activity(const ProjectId& project, const Interval& interval) override {
     return database_.pool.use(
-        [&](Connection& c) { return postgres::activity(c, project, interval); });
+        [&](PgConnection& c) { return postgres::activity(c, project, interval); });
   }
   base::Result<std::vector<Backlog>> backlog() override {
     database_.usage_counter.catch_up();
@@ -373,12 +374,12 @@ class PostgresTasks final : public TaskStore {
     return Outcome::applied;
   }
 
-  Database& database_;
+  PgDatabase& database_;
 };
 
 }  // namespace
 
-std::unique_ptr<TaskStore> make_tasks(Database& database) {
+std::unique_ptr<TaskStore> make_tasks(PgDatabase& database) {
   return std::make_unique<PostgresTasks>(database);
 }
 

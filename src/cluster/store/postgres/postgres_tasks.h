@@ -6,6 +6,6 @@
 namespace zkp::cluster::store::postgres {
 
 // REQUIRES: the database outlives the result.
-std::unique_ptr<TaskStore> make_tasks(Database& database);
+std::unique_ptr<TaskStore> make_tasks(PgDatabase& database);
 
 }  // namespace zkp::cluster::store::postgres

@@ -6,32 +6,32 @@ namespace {
 // A subquery for each upload ensures that no plan reads all tasks.
 #define STATUS_OF_TASK "(SELECT t.status FROM tasks t WHERE t.id = u.id)"
 
-constexpr Query kBeginUpload{
+constexpr PgQuery kBeginUpload{
     "begin_upload",
     "SELECT outcome, upload_id::text, open, of_visitor, bytes FROM begin_upload(ROW ($1::uuid, "
     "$2::text, $3::text, $4::text, $5::text, $6::bigint, $7::bigint, $8::text, $9::timestamptz"
     ")::new_upload, $10, $11, $12)"};
-constexpr Query kFindUpload{"find_upload", "SELECT id::text, " ZKP_UPLOAD_COLUMNS
-                                           ", expected_signals FROM uploads WHERE id = $1"};
-constexpr Query kOpenUploads{
+constexpr PgQuery kFindUpload{"find_upload", "SELECT id::text, " ZKP_UPLOAD_COLUMNS
+                                             ", expected_signals FROM uploads WHERE id = $1"};
+constexpr PgQuery kOpenUploads{
     "open_uploads", "SELECT id::text, " ZKP_UPLOAD_COLUMNS
                     ", '' FROM uploads u WHERE project = $1 AND kind <> 'used' AND " STATUS_OF_TASK
                     " IS NULL ORDER BY u.id"};
-constexpr Query kUploadIds{"upload_ids", "SELECT id::text FROM uploads WHERE kind <> 'used'"};
-constexpr Query kExtendUpload{"extend_upload",
-                              "SELECT outcome, bytes FROM extend_upload($1, $2, $3, $4, $5)"};
-constexpr Query kMarkUsed{"mark_upload_used",
-                          "UPDATE uploads SET kind = 'used', circuit_id = $2, size_bytes = 0, "
-                          "fingerprint = '' WHERE id = $1"};
-constexpr Query kSetExpected{"expect_of_upload",
-                             "UPDATE uploads SET expected_signals = $2 "
-                             "WHERE id = $1 AND expected_signals IN ('', $2) RETURNING 1"};
-constexpr Query kRemoveOpenUpload{
+constexpr PgQuery kUploadIds{"upload_ids", "SELECT id::text FROM uploads WHERE kind <> 'used'"};
+constexpr PgQuery kExtendUpload{"extend_upload",
+                                "SELECT outcome, bytes FROM extend_upload($1, $2, $3, $4, $5)"};
+constexpr PgQuery kMarkUsed{"mark_upload_used",
+                            "UPDATE uploads SET kind = 'used', circuit_id = $2, size_bytes = 0, "
+                            "fingerprint = '' WHERE id = $1"};
+constexpr PgQuery kSetExpected{"expect_of_upload",
+                               "UPDATE uploads SET expected_signals = $2 "
+                               "WHERE id = $1 AND expected_signals IN ('', $2) RETURNING 1"};
+constexpr PgQuery kRemoveOpenUpload{
     "remove_open_upload",
     "DELETE FROM uploads u WHERE id = $1 AND kind <> 'used' AND " STATUS_OF_TASK
     " IS NULL RETURNING 1"};
 // Copies each removed upload's size to its task's input_bytes, where the usage counts it.
-constexpr Query kRemoveEndedUploads{
+constexpr PgQuery kRemoveEndedUploads{
     "remove_ended_uploads",
     "WITH ended AS (DELETE FROM uploads u WHERE coalesce(" STATUS_OF_TASK
     " IN ('completed', 'failed', 'cancelled'), expires_at < $1) RETURNING id, size_bytes), "
@@ -42,7 +42,7 @@ constexpr Query kRemoveEndedUploads{
 
 class PostgresUploads final : public UploadStore {
  public:
-  explicit PostgresUploads(Database& database) : database_(database) {}
+  explicit PostgresUploads(PgDatabase& database) : database_(database) {}
 
   base::Result<TaskId> add(const Upload& upload, const UploadLimits& limits) override {
     Params params;
@@ -102,20 +102,20 @@ class PostgresUploads final : public UploadStore {
   }
 
  private:
-  base::Result<Rows> write_in_turn(const ProjectId& project, const Query& query,
+  base::Result<Rows> write_in_turn(const ProjectId& project, const PgQuery& query,
                                    const Params& params) {
-    const Turns::Turn turn(turns_, project.value);
+    const ProjectTurns::Turn turn(turns_, project.value);
     return database_.lock_pool.write(query, params);
   }
 
-  Database& database_;
-  // Uploads take another lock in the database than batches, so they do not use Database::turns.
-  Turns turns_;
+  PgDatabase& database_;
+  // Uploads take another lock in the database than batches, so they do not use PgDatabase::turns.
+  ProjectTurns turns_;
 };
 
 }  // namespace
 
-std::unique_ptr<UploadStore> make_uploads(Database& database) {
+std::unique_ptr<UploadStore> make_uploads(PgDatabase& database) {
   return std::make_unique<PostgresUploads>(database);
 }
 

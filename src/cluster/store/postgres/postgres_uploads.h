@@ -6,6 +6,6 @@
 namespace zkp::cluster::store::postgres {
 
 // REQUIRES: the database outlives the result.
-std::unique_ptr<UploadStore> make_uploads(Database& database);
+std::unique_ptr<UploadStore> make_uploads(PgDatabase& database);
 
 }  // namespace zkp::cluster::store::postgres

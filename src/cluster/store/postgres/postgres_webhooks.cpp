@@ -4,7 +4,7 @@ namespace zkp::cluster::store::postgres {
 namespace {
 
 // All parts of a statement see the tables as they were before it.
-constexpr Query kAddWebhook{
+constexpr PgQuery kAddWebhook{
     "add_webhook",
     "WITH added AS (INSERT INTO webhooks (" ZKP_NEW_WEBHOOK_COLUMNS
     ", stream_position) SELECT $1::text, $2::text, $3::text, $4::text, $5::text, $6::text, "
@@ -13,24 +13,24 @@ constexpr Query kAddWebhook{
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $7, $13::text, $2, $14::text FROM added) "
     "SELECT id FROM added UNION ALL SELECT id FROM webhooks WHERE id = $1"};
-constexpr Query kWebhooks{"webhooks",
-                          "SELECT " ZKP_WEBHOOK_COLUMNS
-                          ", stream_head(project) FROM webhooks w "
-                          "WHERE $1::text IS NULL OR project = $1 ORDER BY created_at, id"};
-constexpr Query kHasWebhooks{"has_webhooks", "SELECT FROM webhooks LIMIT 1"};
+constexpr PgQuery kWebhooks{"webhooks",
+                            "SELECT " ZKP_WEBHOOK_COLUMNS
+                            ", stream_head(project) FROM webhooks w "
+                            "WHERE $1::text IS NULL OR project = $1 ORDER BY created_at, id"};
+constexpr PgQuery kHasWebhooks{"has_webhooks", "SELECT FROM webhooks LIMIT 1"};
 
 // $1 to $5 are the project, the id, the time, the author and the text for the audit log.
 #define LOGGED(change, condition, more)                                                        \
   "WITH changed AS (" change " WHERE project = $1 AND id = $2" condition " RETURNING id)" more \
   " INSERT INTO audit_log (at, author, project, change) "                                      \
   "SELECT $3::timestamptz, $4::text, $1, $5::text FROM changed"
-constexpr Query kRemoveWebhook{"remove_webhook", LOGGED("DELETE FROM webhooks", "", "")};
-constexpr Query kReplaceSecret{
+constexpr PgQuery kRemoveWebhook{"remove_webhook", LOGGED("DELETE FROM webhooks", "", "")};
+constexpr PgQuery kReplaceSecret{
     "replace_secret",
     LOGGED("UPDATE webhooks SET previous_seed = CASE key_check WHEN $7 THEN seed ELSE '' END, "
            "seed = $6, key_check = $7, seed_made_at = $8",
            " AND seed <> $6", "")};
-constexpr Query kResumeWebhook{
+constexpr PgQuery kResumeWebhook{
     "resume_webhook", LOGGED("UPDATE webhooks SET is_disabled = false, paused_until = 'epoch', "
                              "failures_in_a_row = 0, holder = '', revision = revision + 1",
                              "",
@@ -41,10 +41,10 @@ constexpr Query kResumeWebhook{
 #define RETRIES(condition)                                                                  \
   "(SELECT " ZKP_RETRY_COLUMNS " FROM webhook_retries WHERE webhook_id = $1 AND " condition \
   " ORDER BY due_at LIMIT $4)"
-constexpr Query kDueRetries{"due_retries", RETRIES("due_at <= $2") " UNION ALL " RETRIES(
-                                               "due_at > $3") " ORDER BY 3 LIMIT $4"};
+constexpr PgQuery kDueRetries{"due_retries", RETRIES("due_at <= $2") " UNION ALL " RETRIES(
+                                                 "due_at > $3") " ORDER BY 3 LIMIT $4"};
 #undef RETRIES
-constexpr Query kUpdateWebhook{
+constexpr PgQuery kUpdateWebhook{
     "update_webhook",
     "WITH updated AS (UPDATE webhooks SET revision = revision + 1, (holder, " ZKP_PROGRESS_COLUMNS
     ") = ($3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) "
@@ -65,7 +65,7 @@ Params params_of(const char* verb, const WebhookChange& change) {
 // The writes do not use the writer, so that submissions never wait for them.
 class PostgresWebhooks final : public WebhookStore {
  public:
-  explicit PostgresWebhooks(Database& database) : database_(database) {}
+  explicit PostgresWebhooks(PgDatabase& database) : database_(database) {}
 
   base::Status add(const Webhook& webhook, const Author& author) override {
     Params params;
@@ -121,17 +121,17 @@ class PostgresWebhooks final : public WebhookStore {
   }
 
  private:
-  base::Status write(const Query& query, const Params& params) {
+  base::Status write(const PgQuery& query, const Params& params) {
     ZKP_CHECK(run_separately(database_.pool, query, params));
     return {};
   }
 
-  Database& database_;
+  PgDatabase& database_;
 };
 
 }  // namespace
 
-std::unique_ptr<WebhookStore> make_webhooks(Database& database) {
+std::unique_ptr<WebhookStore> make_webhooks(PgDatabase& database) {
   return std::make_unique<PostgresWebhooks>(database);
 }
 

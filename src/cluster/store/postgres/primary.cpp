@@ -15,15 +15,15 @@ constexpr int kPollsPerConnection = 60;
 
 // Asks whether the server is a standby, whether it is read-only, and whether a commit hangs. A
 // commit counts as hanging after 3 s, shortly before its caller gives up and sends the next one.
-constexpr Query kRole{"role",
-                      "SELECT pg_is_in_recovery(), "
-                      "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
-                      ", current_setting('synchronous_standby_names') <> '' "
-                      "AND EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
-                      "AND query_start < now() - interval '3 s')"};
+constexpr PgQuery kRole{"role",
+                        "SELECT pg_is_in_recovery(), "
+                        "current_setting('transaction_read_only')::boolean OR " ZKP_MADE_READ_ONLY
+                        ", current_setting('synchronous_standby_names') <> '' "
+                        "AND EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
+                        "AND query_start < now() - interval '3 s')"};
 // Reads the timeline. Some managed services lack these functions, but have only one address, which
 // always leads to the primary.
-constexpr Query kTimeline{
+constexpr PgQuery kTimeline{
     "timeline", "SELECT ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::bigint"};
 
 }  // namespace
@@ -46,7 +46,7 @@ Primary::Primary(PostgresOptions options)
   }
 }
 
-base::Result<std::unique_ptr<Connection>> Primary::connect() {
+base::Result<std::unique_ptr<PgConnection>> Primary::connect() {
   if (!addresses_.ok()) return addresses_.error();
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [&] {
@@ -55,7 +55,7 @@ base::Result<std::unique_ptr<Connection>> Primary::connect() {
   while (true) {
     const std::size_t index = chosen_;
     lock.unlock();
-    auto connection = Connection::open(options_, addresses_->each[index]);
+    auto connection = PgConnection::open(options_, addresses_->each[index]);
     lock.lock();
     if (index != chosen_) continue;
     if (!connection.ok()) return connection;
@@ -86,11 +86,11 @@ void Primary::watch(std::size_t index, const std::stop_token& stop) {
   quick.call_timeout = options_.connect_timeout;
   PostgresSettings settings = addresses_->each[index];
   settings["fallback_application_name"] = "zkp watch";
-  std::unique_ptr<Connection> connection;
+  std::unique_ptr<PgConnection> connection;
   for (int polls = 1; !stop.stop_requested(); ++polls) {
     const bool is_new = connection == nullptr;
     if (is_new) {
-      auto opened = Connection::open(quick, settings);
+      auto opened = PgConnection::open(quick, settings);
       if (opened.ok()) {
         connection = *std::move(opened);
         connection->break_on(stop);
@@ -104,7 +104,7 @@ void Primary::watch(std::size_t index, const std::stop_token& stop) {
   }
 }
 
-bool Primary::poll(std::size_t index, Connection* connection, bool is_new) {
+bool Primary::poll(std::size_t index, PgConnection* connection, bool is_new) {
   const base::Error unknown{base::ErrorCode::unavailable, ""};
   const base::Result<Rows> role = connection != nullptr ? connection->query(kRole) : unknown;
   const bool takes_writes = role.ok() && !role->flag(0, 1);

@@ -25,8 +25,8 @@ class Primary {
   explicit Primary(PostgresOptions options);
 
   // Fails with `unavailable` if no server takes writes. Other errors are permanent; see
-  // servers_of() and Connection::open().
-  base::Result<std::unique_ptr<Connection>> connect();
+  // servers_of() and PgConnection::open().
+  base::Result<std::unique_ptr<PgConnection>> connect();
 
   // Fails with `unavailable` while commits hang because the synchronous standby is gone. Each
   // further write would occupy a process of the server until the standby is back.
@@ -44,7 +44,7 @@ class Primary {
 
   void watch(std::size_t index, const std::stop_token& stop);
   // Polls a server once. Returns whether to keep the connection for the next poll.
-  bool poll(std::size_t index, Connection* connection, bool is_new);
+  bool poll(std::size_t index, PgConnection* connection, bool is_new);
   // REQUIRES: mutex_ is held for choose(), note_start_time() and break_connections().
   void choose();
   void note_start_time(base::Time started_at);

@@ -12,7 +12,7 @@ class PostgresResultsTest : public PostgresTest {
     next.options.labels = labels;
     return ok(store_->tasks().submit(next, kNoLimit)).task.id;
   }
-  static void end_without_a_gateway(Connection& connection, const TaskId& id) {
+  static void end_without_a_gateway(PgConnection& connection, const TaskId& id) {
     run(connection, fmt::format("SELECT cancel_task('{}', now())", id.to_string()));
   }
   ResultPage next_page() {

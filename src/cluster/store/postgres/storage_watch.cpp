@@ -7,19 +7,19 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-constexpr Query kReportProblem{
+constexpr PgQuery kReportProblem{
     "report_storage_problem",
     "WITH expired AS (DELETE FROM storage_problems "
     "WHERE reported_at < now() - interval '1 hour' AND (program, name) <> ($1, $2)) "
     "INSERT INTO storage_problems (program, name, message) VALUES ($1, $2, $3) "
     "ON CONFLICT (program, name) DO UPDATE SET message = $3, reported_at = now()"};
-constexpr Query kEndProblem{"end_storage_problem",
-                            "DELETE FROM storage_problems WHERE program = $1 AND name = $2"};
-constexpr Query kListProblems{
+constexpr PgQuery kEndProblem{"end_storage_problem",
+                              "DELETE FROM storage_problems WHERE program = $1 AND name = $2"};
+constexpr PgQuery kListProblems{
     "storage_problems",
     "SELECT program, name, message FROM storage_problems "
     "WHERE reported_at > now() - interval '1 minute' ORDER BY reported_at DESC LIMIT 1000"};
-constexpr Query kReportBucket{
+constexpr PgQuery kReportBucket{
     "report_bucket",
     "INSERT INTO coordinator_buckets (coordinator, place) VALUES ($1, $2) "
     "ON CONFLICT (coordinator) DO UPDATE SET place = $2, seen_at = now()"};

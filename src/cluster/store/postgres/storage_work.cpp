@@ -15,17 +15,17 @@ namespace {
 
 constexpr std::size_t kWorkPieceBytes = 8 << 20;
 
-constexpr postgres::Query kNextNames{
+constexpr postgres::PgQuery kNextNames{
     "next_stored_names",
     "SELECT name FROM (SELECT digest AS name FROM artifacts UNION ALL "
     "SELECT format('part:%s:%s', part_of, number) FROM artifact_parts) AS names "
     "WHERE name > $1 ORDER BY name LIMIT 1000"};
 // Lists the coordinators that are running, or that ran last.
-constexpr postgres::Query kCoordinators{
+constexpr postgres::PgQuery kCoordinators{
     "coordinator_buckets",
     "SELECT coordinator, place FROM coordinator_buckets WHERE seen_at > "
     "(SELECT max(seen_at) FROM coordinator_buckets) - interval '30 seconds' ORDER BY coordinator"};
-constexpr postgres::Query kIsBeingWritten{
+constexpr postgres::PgQuery kIsBeingWritten{
     "is_being_written",
     "SELECT upload_id IS NOT NULL AND block_digests IS NULL FROM artifact_objects WHERE key = $1"};
 

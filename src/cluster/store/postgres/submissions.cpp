@@ -3,20 +3,21 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-constexpr Query kFindTask{"find_task", "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = $1"};
+constexpr PgQuery kFindTask{"find_task",
+                            "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = $1"};
 // The query returns one row with the counts even if no task has one of the keys.
-constexpr Query kAdmissionState{
+constexpr PgQuery kAdmissionState{
     "admission_state",
     "SELECT " ZKP_TASK_COLUMNS
     ", t.idempotency_key, t.request_digest, p.of_all, p.of_project, t.values_digest "
     "FROM (SELECT total_count('pending') AS of_all, pending_of($1) AS of_project OFFSET 0) p "
     "LEFT JOIN tasks_with_keys($1, $2) t ON true"};
 // In both submissions, $1 to $14 are the fields of the SQL type new_task (arrays in a batch).
-constexpr Query kSubmit{
+constexpr PgQuery kSubmit{
     "submit",
     "SELECT outcome, pending, newly_wanted, earlier_id::text FROM submit_one($1::text::uuid, $15, "
     "$2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $16, $17, $14, $18, $19, $20)"};
-constexpr Query kSubmitAll{
+constexpr PgQuery kSubmitAll{
     "submit_all",
     "SELECT " ZKP_TASK_COLUMNS
     ", s.outcome, s.pending, s.newly_wanted, s.held_bytes FROM submit_batch($15, "
@@ -86,7 +87,7 @@ base::Result<Submitted> result_in_batch(const Row& row, const Submission& submis
 
 }  // namespace
 
-base::Result<Submitted> submit(Database& database, const Submission& submission,
+base::Result<Submitted> submit(PgDatabase& database, const Submission& submission,
                                std::size_t max_pending) {
   Call call{&kSubmit, fields_of(submission), Call::Turn::submission,
             submission.statement.circuit.to_string()};
@@ -108,11 +109,11 @@ base::Result<Submitted> submit(Database& database, const Submission& submission,
   return Submitted{accepted_task(submission), true};
 }
 
-base::Result<std::vector<base::Result<Submitted>>> submit_all(Database& database,
+base::Result<std::vector<base::Result<Submitted>>> submit_all(PgDatabase& database,
                                                               const Batch& batch,
                                                               std::size_t max_pending) {
   const Submission& first = batch.submissions.front();
-  const Turns::Turn turn(database.turns, first.project.value);
+  const ProjectTurns::Turn turn(database.turns, first.project.value);
   using enum Params::Type;
   std::vector<Params> tasks;
   tasks.reserve(batch.submissions.size());
@@ -139,7 +140,7 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Database& database
   return results;
 }
 
-base::Result<AdmissionState> admission_state(Database& database, const ProjectId& project,
+base::Result<AdmissionState> admission_state(PgDatabase& database, const ProjectId& project,
                                              const std::vector<std::string>& idempotency_keys) {
   constexpr int kAt = kTaskColumns;
   ZKP_TRY(
@@ -156,7 +157,7 @@ base::Result<AdmissionState> admission_state(Database& database, const ProjectId
   return found;
 }
 
-base::Result<task::Task> find_task(Database& database, const TaskId& id) {
+base::Result<task::Task> find_task(PgDatabase& database, const TaskId& id) {
   ZKP_TRY(const Rows rows, database.pool.read(kFindTask, Params().id(id)));
   if (rows.empty()) return no_task(id);
   return read_task(rows[0]);

@@ -32,22 +32,22 @@ class PostgresTest : public testing::Test {
 
   [[nodiscard]] std::unique_ptr<Store> open() const { return ok(open_postgres_store(options_)); }
   // Opens a connection with a longer timeout than a store's.
-  [[nodiscard]] std::unique_ptr<Connection> connect() const {
+  [[nodiscard]] std::unique_ptr<PgConnection> connect() const {
     PostgresOptions patient = options_;
     patient.call_timeout = base::kTestTimeout;
     patient.connection += " application_name=test";
-    return ok(Connection::open(patient));
+    return ok(PgConnection::open(patient));
   }
-  static void run(Connection& connection, const std::string& sql) {
+  static void run(PgConnection& connection, const std::string& sql) {
     ok(connection.script(sql.c_str(), base::kTestTimeout));
   }
-  static Rows query(Connection& connection, const std::string& sql) {
+  static Rows query(PgConnection& connection, const std::string& sql) {
     static std::deque<std::string> kept;  // The texts of a query must outlive its connection.
     const std::string& name = kept.emplace_back(fmt::format("query_{}", kept.size()));
     return ok(connection.query({name.c_str(), kept.emplace_back(sql).c_str()}));
   }
   // Runs a query, and returns the bigint in the first column of its first row.
-  static std::int64_t number(Connection& connection, const std::string& sql) {
+  static std::int64_t number(PgConnection& connection, const std::string& sql) {
     return query(connection, sql).number(0, 0);
   }
   std::int64_t number(const std::string& sql) const { return number(*watcher_, sql); }
@@ -94,7 +94,7 @@ class PostgresTest : public testing::Test {
   base::Time now_ = base::from_unix_ms(1'800'000'000'000);
   PostgresOptions options_ = new_database();
   // `outsider_` changes rows and takes locks, `watcher_` reads.
-  std::unique_ptr<Connection> outsider_ = connect(), watcher_ = connect();
+  std::unique_ptr<PgConnection> outsider_ = connect(), watcher_ = connect();
 };
 
 }  // namespace zkp::cluster::store::postgres

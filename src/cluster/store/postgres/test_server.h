@@ -81,13 +81,13 @@ class TestServer {
   // Creates a database with the current schema, and returns its name. Deletes all but the last 4.
   std::string make_database() {
     const std::string name = fmt::format("zkp_{}", ++databases_);
-    const auto administrator = Connection::open(options("postgres")).value();
+    const auto administrator = PgConnection::open(options("postgres")).value();
     const auto run = [&](const std::string& sql) {
       ZKP_ASSERT(administrator->script(sql.c_str(), base::kTestTimeout).ok());
     };
     if (databases_ == 1) {
       run("CREATE DATABASE zkp_template");
-      ZKP_ASSERT(migrate(*Connection::open(options("zkp_template")).value()).ok());
+      ZKP_ASSERT(migrate(*PgConnection::open(options("zkp_template")).value()).ok());
     }
     run(fmt::format("CREATE DATABASE {} TEMPLATE zkp_template", name));
     if (databases_ > kKept) {
@@ -98,7 +98,7 @@ class TestServer {
   // Creates a database without tables, and returns its name.
   std::string make_empty_database() {
     const std::string name = fmt::format("zkp_empty_{}", ++databases_);
-    const auto administrator = Connection::open(options("postgres")).value();
+    const auto administrator = PgConnection::open(options("postgres")).value();
     const std::string sql = "CREATE DATABASE " + name;
     ZKP_ASSERT(administrator->script(sql.c_str(), base::kTestTimeout).ok());
     return name;

@@ -9,12 +9,12 @@ namespace zkp::cluster::store::postgres {
 
 // A mutex for each project. Calls that need a project's lock in the database wait here first, where
 // they hold no connection that other projects need. It is thread-safe.
-class Turns {
+class ProjectTurns {
  public:
   // Holds a project's mutex for its lifetime. The constructor waits until the mutex is free.
   class Turn {
    public:
-    Turn(Turns& turns, std::string project) : turns_(turns), project_(std::move(project)) {
+    Turn(ProjectTurns& turns, std::string project) : turns_(turns), project_(std::move(project)) {
       std::unique_lock lock(turns_.mutex_);
       turns_.ended_.wait(lock, [&] { return turns_.running_.insert(project_).second; });
     }
@@ -27,7 +27,7 @@ class Turns {
     }
 
    private:
-    Turns& turns_;
+    ProjectTurns& turns_;
     const std::string project_;
   };
 

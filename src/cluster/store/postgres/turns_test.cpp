@@ -10,14 +10,14 @@ namespace zkp::cluster::store::postgres {
 namespace {
 
 TEST(Turns, AProjectHasOneAtATimeAndDelaysNoOther) {
-  Turns turns;
-  const Turns::Turn other_turn(turns, "other");
+  ProjectTurns turns;
+  const ProjectTurns::Turn other_turn(turns, "other");
   std::atomic<int> running = 0;
   std::vector<std::jthread> threads(4);
   for (std::jthread& thread : threads) {
     thread = std::jthread([&] {
       for (int call = 0; call < 1000; ++call) {
-        const Turns::Turn turn(turns, "busy");
+        const ProjectTurns::Turn turn(turns, "busy");
         EXPECT_EQ(++running, 1);
         std::this_thread::yield();
         --running;

@@ -5,15 +5,15 @@
 namespace zkp::cluster::store {
 namespace {
 
-constexpr postgres::Query kWithoutInputs{
+constexpr postgres::PgQuery kWithoutInputs{
     "without_inputs", "SELECT id FROM circuits WHERE project = 'default' AND inputs_json = '[]'"};
-constexpr postgres::Query kListHeld{
+constexpr postgres::PgQuery kListHeld{
     "list_held",
     "SELECT id::text FROM tasks WHERE status = 'pending' AND not_before = $1 ORDER BY 1"};
-constexpr postgres::Query kHeldInputs{
+constexpr postgres::PgQuery kHeldInputs{
     "held_inputs",
     "SELECT sealed FROM task_inputs JOIN tasks ON id = task_id WHERE id = $1 AND not_before = $2"};
-constexpr postgres::Query kResume{
+constexpr postgres::PgQuery kResume{
     "resume",
     "WITH resumed AS (UPDATE tasks SET not_before = created_at, input_kind = $3, "
     "input_bytes = octet_length($4::bytea) WHERE id = $1 AND not_before = $2 RETURNING id) "
@@ -21,7 +21,7 @@ constexpr postgres::Query kResume{
 
 class PostgresUnconverted final : public Unconverted {
  public:
-  explicit PostgresUnconverted(std::unique_ptr<postgres::Connection> connection)
+  explicit PostgresUnconverted(std::unique_ptr<postgres::PgConnection> connection)
       : connection_(std::move(connection)) {}
 
   base::Result<std::vector<CircuitId>> circuits() override {
@@ -49,7 +49,7 @@ class PostgresUnconverted final : public Unconverted {
   }
 
  private:
-  std::unique_ptr<postgres::Connection> connection_;
+  std::unique_ptr<postgres::PgConnection> connection_;
 };
 
 }  // namespace

@@ -11,7 +11,7 @@ constexpr std::chrono::milliseconds kCountInterval{3000}, kPauseWhileBehind{200}
 
 // The commit waits neither for the disk nor for the standby. If it is lost, its tasks are counted
 // again.
-constexpr Query kCountUsage{
+constexpr PgQuery kCountUsage{
     "count_usage", "SELECT count_usage($1), set_config('synchronous_commit', 'off', true)"};
 
 }  // namespace

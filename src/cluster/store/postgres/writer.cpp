@@ -21,13 +21,13 @@ constexpr std::chrono::milliseconds kFirstReconnect{50}, kMaxReconnect{1000};
 
 // Each transaction ends with kObeyReadOnly and kAwaitStandby. kObeyReadOnly makes the commit fail
 // if the operator has made the database read-only.
-constexpr Query kObeyReadOnly{
+constexpr PgQuery kObeyReadOnly{
     "obey_read_only",
     "SELECT set_config('transaction_read_only', 'on', true) WHERE " ZKP_MADE_READ_ONLY};
 // Makes the commit wait for the standby even if the transaction wrote nothing, by writing a row
 // lock to the log. A repeated call writes nothing, but its success tells the caller that the first
 // call is durable, and the standby may still lack that one.
-constexpr Query kAwaitStandby{
+constexpr PgQuery kAwaitStandby{
     "await_standby",
     "SELECT FROM leadership WHERE pg_current_xact_id_if_assigned() IS NULL FOR KEY SHARE"};
 
@@ -44,29 +44,29 @@ bool await_retry(int failed_tries, std::chrono::steady_clock::time_point deadlin
 
 }  // namespace
 
-base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& params) {
+base::Result<Rows> run_separately(Pool& pool, const PgQuery& query, const Params& params) {
   const Params none;
-  const std::array<Connection::Step, 3> steps = {
+  const std::array<PgConnection::Step, 3> steps = {
       {{&query, &params}, {&kObeyReadOnly, &none}, {&kAwaitStandby, &none}}};
-  return pool.write_once([&](Connection& connection) -> base::Result<Rows> {
+  return pool.write_once([&](PgConnection& connection) -> base::Result<Rows> {
     const auto deadline = std::chrono::steady_clock::now() + pool.call_timeout();
     for (int tries = 1;; ++tries) {
-      Connection::Outcome outcome = connection.transact(steps, deadline);
+      PgConnection::Outcome outcome = connection.transact(steps, deadline);
       if (!outcome.error) return std::move(outcome.rows.front());
       if (!outcome.may_retry || !await_retry(tries, deadline)) return *std::move(outcome.error);
     }
   });
 }
 
-Writer::Writer(PostgresOptions options)
+PgWriter::PgWriter(PostgresOptions options)
     : options_(std::move(options)), thread_([this](const std::stop_token& stop) { serve(stop); }) {}
 
-Writer::~Writer() {
+PgWriter::~PgWriter() {
   thread_.request_stop();
   thread_.join();
 }
 
-base::Result<Rows> Writer::run(Call call) {
+base::Result<Rows> PgWriter::run(Call call) {
   std::future<base::Result<Rows>> done;
   {
     const std::lock_guard lock(mutex_);
@@ -81,12 +81,12 @@ base::Result<Rows> Writer::run(Call call) {
   return done.get();
 }
 
-std::size_t Writer::waiting() {
+std::size_t PgWriter::waiting() {
   const std::lock_guard lock(mutex_);
   return queue_.size();
 }
 
-void Writer::serve(const std::stop_token& stop) {
+void PgWriter::serve(const std::stop_token& stop) {
   while (true) {
     {
       std::unique_lock lock(mutex_);
@@ -101,7 +101,7 @@ void Writer::serve(const std::stop_token& stop) {
 }
 
 // Opens a connection if necessary. Waits after each failure, up to kMaxReconnect.
-base::Status Writer::connect(const std::stop_token& stop) {
+base::Status PgWriter::connect(const std::stop_token& stop) {
   ZKP_CHECK(primary_->check_commits());
   if (connection_ != nullptr && connection_->alive()) return {};
   connection_.reset();
@@ -120,7 +120,7 @@ base::Status Writer::connect(const std::stop_token& stop) {
   return {};
 }
 
-void Writer::fail_waiting(const Error& error) {
+void PgWriter::fail_waiting(const Error& error) {
   std::deque<Job> waiting;
   {
     const std::lock_guard lock(mutex_);
@@ -131,7 +131,7 @@ void Writer::fail_waiting(const Error& error) {
 
 // Removes the next calls from the queue, and sorts them by their lock order. This does not reorder
 // the calls of one thread, because each caller waits for its call.
-Writer::Batch Writer::next_batch() {
+PgWriter::Batch PgWriter::next_batch() {
   Batch batch, late;
   {
     const std::lock_guard lock(mutex_);
@@ -156,14 +156,14 @@ Writer::Batch Writer::next_batch() {
 
 // Repeats the transaction until it is committed. Each time, drops the call that the server
 // rejected, or tries it again after a deadlock.
-void Writer::execute(Batch batch) {
+void PgWriter::execute(Batch batch) {
   const Clock::time_point deadline = Clock::now() + options_.call_timeout;
   while (!batch.empty()) {
-    std::vector<Connection::Step> steps;
+    std::vector<PgConnection::Step> steps;
     for (const Job& job : batch) steps.push_back({job.call.query, &job.call.params});
     const Params none;
     steps.insert(steps.end(), {{&kObeyReadOnly, &none}, {&kAwaitStandby, &none}});
-    Connection::Outcome outcome = connection_->transact(steps, deadline);
+    PgConnection::Outcome outcome = connection_->transact(steps, deadline);
     if (!outcome.error) {
       ++commits_;
       for (std::size_t i = 0; i < batch.size(); ++i) {

@@ -26,31 +26,31 @@ struct Call {
   //   many_tasks  skips locked rows
   enum class Turn { alone, one_task, submission, many_tasks };
 
-  const Query* query;
+  const PgQuery* query;
   Params params;
   Turn turn = Turn::many_tasks;
   // The sort key among calls with the same turn.
   std::string lock_order;
 };
 
-inline Call alone(const Query& query, Params params) {
+inline Call alone(const PgQuery& query, Params params) {
   return {&query, std::move(params), Call::Turn::alone, {}};
 }
 
-// Runs a write that can take long on a connection of the pool, so that the calls of a Writer do not
-// wait for it. It has the same errors as Writer::run().
-base::Result<Rows> run_separately(Pool& pool, const Query& query, const Params& params);
+// Runs a write that can take long on a connection of the pool, so that the calls of a PgWriter do not
+// wait for it. It has the same errors as PgWriter::run().
+base::Result<Rows> run_separately(Pool& pool, const PgQuery& query, const Params& params);
 
 // Runs short writes, on its own thread and connection. It combines the waiting calls into one
 // transaction, which takes one round trip and one write to the server's disk (group commit). If the
 // server rejects a call, that call fails and the others are sent again. It reconnects
 // automatically.
-class Writer {
+class PgWriter {
  public:
-  explicit Writer(PostgresOptions options);
-  ~Writer();
-  Writer(const Writer&) = delete;
-  Writer& operator=(const Writer&) = delete;
+  explicit PgWriter(PostgresOptions options);
+  ~PgWriter();
+  PgWriter(const PgWriter&) = delete;
+  PgWriter& operator=(const PgWriter&) = delete;
 
   // Runs the call in the next transaction, and waits for the commit. Fails with `unavailable` if
   // there is no connection or after a timeout; the call may then have been committed. It is
@@ -79,7 +79,7 @@ class Writer {
   const PostgresOptions options_;
   const std::shared_ptr<Primary> primary_ = Primary::of(options_);
   // Only the writer's thread uses connection_, pause_ and connect_at_.
-  std::unique_ptr<Connection> connection_;
+  std::unique_ptr<PgConnection> connection_;
   std::chrono::milliseconds pause_{0};
   Clock::time_point connect_at_{};
   std::atomic<std::uint64_t> commits_ = 0;

@@ -8,24 +8,24 @@ namespace {
 using base::ErrorCode;
 using testing::HasSubstr;
 
-constexpr Query kInsert{"insert", "INSERT INTO numbers VALUES ($1) RETURNING number"};
+constexpr PgQuery kInsert{"insert", "INSERT INTO numbers VALUES ($1) RETURNING number"};
 // Counts its tries, and takes the advisory locks 2, 1 and 3 in this order.
-constexpr Query kLockThree{
+constexpr PgQuery kLockThree{
     "lock_three",
     "DO $$ BEGIN PERFORM nextval('tries'); PERFORM pg_advisory_xact_lock(2); "
     "PERFORM pg_advisory_xact_lock(1); PERFORM pg_advisory_xact_lock(3); END $$"};
 // Fails with the code of a deadlock until 20 ms after its first try, like a call whose rival needs
 // that long to wake up. A sequence keeps the time, because it survives a rollback.
-constexpr Query kSlowRival{
+constexpr PgQuery kSlowRival{
     "slow_rival",
     "DO $$ DECLARE now_us bigint := extract(epoch FROM clock_timestamp()) * 1000000; BEGIN "
     "IF nextval('tries') = 1 THEN PERFORM setval('first_try_us', now_us); END IF; "
     "IF now_us < (SELECT last_value FROM first_try_us) + 20000 THEN RAISE deadlock_detected; "
     "END IF; END $$"};
-constexpr Query kEndlessDeadlock{
+constexpr PgQuery kEndlessDeadlock{
     "endless_deadlock", "DO $$ BEGIN PERFORM nextval('tries'); RAISE deadlock_detected; END $$"};
-constexpr Query kEcho{"echo", "SELECT $1::text"};
-constexpr Query kGate{"gate", "SELECT pg_advisory_xact_lock(1)"};
+constexpr PgQuery kEcho{"echo", "SELECT $1::text"};
+constexpr PgQuery kGate{"gate", "SELECT pg_advisory_xact_lock(1)"};
 
 class WriterTest : public PostgresTest {
  protected:
@@ -33,10 +33,10 @@ class WriterTest : public PostgresTest {
     run(*outsider_,
         "CREATE TABLE numbers (number bigint UNIQUE); CREATE SEQUENCE tries; CREATE SEQUENCE "
         "first_try_us");
-    writer_ = std::make_unique<Writer>(options_);
+    writer_ = std::make_unique<PgWriter>(options_);
   }
 
-  static Call call(const Query& query, std::int64_t number, const char* order = "") {
+  static Call call(const PgQuery& query, std::int64_t number, const char* order = "") {
     Call call{&query, {}, Call::Turn::one_task, order};
     call.params.number(number);
     return call;
@@ -68,7 +68,7 @@ class WriterTest : public PostgresTest {
         "application_name <> 'test'");
   }
 
-  std::unique_ptr<Writer> writer_;
+  std::unique_ptr<PgWriter> writer_;
 };
 
 TEST_F(WriterTest, CombinesWaitingCallsIntoOneCommit) {
@@ -145,7 +145,7 @@ TEST_F(WriterTest, GivesUpAfterThreeDeadlocks) {
 // A try that begins after the deadline could commit, while its caller is told that it has failed.
 TEST_F(WriterTest, DoesNotRetryAfterTheDeadline) {
   options_.call_timeout = std::chrono::milliseconds(240);
-  writer_ = std::make_unique<Writer>(options_);
+  writer_ = std::make_unique<PgWriter>(options_);
   EXPECT_EQ(code_of(writer_->run({&kEndlessDeadlock, {}})), ErrorCode::unavailable);
   writer_.reset();
   EXPECT_TRUE(base::eventually([&] { return connections_of_stores() == 0; }));
@@ -166,7 +166,7 @@ TEST_F(WriterTest, Reconnects) {
 
 TEST_F(WriterTest, CallsHaveATimeout) {
   options_.call_timeout = std::chrono::milliseconds(400);
-  writer_ = std::make_unique<Writer>(options_);
+  writer_ = std::make_unique<PgWriter>(options_);
   run(*outsider_, "BEGIN; SELECT pg_advisory_xact_lock(1)");
   EXPECT_EQ(code_of(writer_->run({&kGate, {}})), ErrorCode::unavailable);
   run(*outsider_, "COMMIT");
@@ -176,7 +176,7 @@ TEST_F(WriterTest, CallsHaveATimeout) {
 TEST_F(WriterTest, CallsFailQuicklyWithoutAServer) {
   PostgresOptions nowhere = options_;
   nowhere.connection = "host=/nowhere user=a password=secret dbname=b";
-  Writer writer(nowhere);
+  PgWriter writer(nowhere);
   const auto start = std::chrono::steady_clock::now();
   for (int i = 0; i < 3; ++i) {
     const auto result = writer.run({&kGate, {}});

@@ -44,14 +44,14 @@ constexpr int kBusyTimeoutMs = 5000;
 
 }  // namespace
 
-base::Result<std::unique_ptr<Connection>> Connection::open(const std::filesystem::path& file,
-                                                           Mode mode) {
+base::Result<std::unique_ptr<DbConnection>> DbConnection::open(const std::filesystem::path& file,
+                                                               Mode mode) {
   const bool writes = mode == Mode::write;
   sqlite3* handle = nullptr;
   const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_EXRESCODE |
                     (writes ? SQLITE_OPEN_CREATE : 0);
   const int code = sqlite3_open_v2(file.c_str(), &handle, flags, nullptr);
-  std::unique_ptr<Connection> connection(new Connection(handle));
+  std::unique_ptr<DbConnection> connection(new DbConnection(handle));
   if (code != SQLITE_OK) {
     return Error{code_of(code),
                  fmt::format("database {}: {}", file.native(), sqlite3_errstr(code))};
@@ -61,7 +61,7 @@ base::Result<std::unique_ptr<Connection>> Connection::open(const std::filesystem
   return connection;
 }
 
-base::Status Connection::transact(const std::function<base::Status()>& change) {
+base::Status DbConnection::transact(const std::function<base::Status()>& change) {
   ZKP_CHECK(run("BEGIN IMMEDIATE"));
   base::Status status = change();
   if (status) status = run("COMMIT");
@@ -69,12 +69,12 @@ base::Status Connection::transact(const std::function<base::Status()>& change) {
   return status;
 }
 
-base::Status Connection::execute(const char* sql) {
+base::Status DbConnection::execute(const char* sql) {
   if (sqlite3_exec(handle(), sql, nullptr, nullptr, nullptr) == SQLITE_OK) return {};
   return last_error();
 }
 
-base::Status Connection::empty_log() {
+base::Status DbConnection::empty_log() {
   sqlite3_busy_timeout(handle(), 0);
   const int code =
       sqlite3_wal_checkpoint_v2(handle(), nullptr, SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
@@ -84,7 +84,7 @@ base::Status Connection::empty_log() {
   return status;
 }
 
-Error Connection::last_error() const {
+Error DbConnection::last_error() const {
   const int code = sqlite3_errcode(handle());
   return base::Error{code_of(code), fmt::format("database: {}", sqlite3_errmsg(handle())),
                      code == SQLITE_FULL ? base::Reason::database_failed : base::Reason::none}

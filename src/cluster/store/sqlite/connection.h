@@ -17,7 +17,7 @@
 // statement when it is first used.
 namespace zkp::cluster::store::sqlite {
 
-class Connection;
+class DbConnection;
 
 // One execution of an SQL statement, and its current row. Call next() to move to each row.
 class Query final : public Row {
@@ -26,7 +26,7 @@ class Query final : public Row {
   // REQUIRES: `sql` outlives the connection, and no other Query of the connection has the same
   // text. The texts and bytes among the values outlive the query, because they are not copied.
   template <class... Values>
-  Query(Connection& connection, const char* sql, const Values&... values)
+  Query(DbConnection& connection, const char* sql, const Values&... values)
       : connection_(connection) {
     prepare(sql);
     (bind(values), ...);
@@ -63,19 +63,19 @@ class Query final : public Row {
   }
   void check(int code);
 
-  Connection& connection_;
+  DbConnection& connection_;
   sqlite3_stmt* statement_ = nullptr;
   int bound_ = 0;
   std::optional<base::Error> error_;
 };
 
 // A connection to a database. Only one thread at a time may use it.
-class Connection {
+class DbConnection {
  public:
   enum class Mode { write, read };
   // Opens the database. A `write` connection creates a missing file.
-  static base::Result<std::unique_ptr<Connection>> open(const std::filesystem::path& file,
-                                                        Mode mode);
+  static base::Result<std::unique_ptr<DbConnection>> open(const std::filesystem::path& file,
+                                                          Mode mode);
 
   // Runs one statement to its end, and ignores its rows.
   template <class... Values>
@@ -138,7 +138,7 @@ class Connection {
     void operator()(sqlite3_stmt* statement) const { sqlite3_finalize(statement); }
   };
 
-  explicit Connection(sqlite3* handle) : handle_(handle) {}
+  explicit DbConnection(sqlite3* handle) : handle_(handle) {}
   [[nodiscard]] base::Error last_error() const;
 
   std::unique_ptr<sqlite3, Close> handle_;

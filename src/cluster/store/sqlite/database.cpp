@@ -32,7 +32,7 @@ class SqliteStore final : public Store {
   }
 
   base::Status take_leadership(Term term) override {
-    return database_->write_as_leader(term, [&](Connection& c, Notifications&) {
+    return database_->write_as_leader(term, [&](DbConnection& c, Notifications&) {
       return c.run("UPDATE leadership SET term = ?", term.value);
     });
   }
@@ -53,7 +53,7 @@ class SqliteStore final : public Store {
 
 }  // namespace
 
-base::Status fence(Connection& connection, Term term) {
+base::Status fence(DbConnection& connection, Term term) {
   ZKP_TRY(const Term last, last_term(connection));
   if (term >= last) return {};
   return base::Error{
@@ -61,7 +61,7 @@ base::Status fence(Connection& connection, Term term) {
       fmt::format("term {} has ended: term {} has taken over", term.value, last.value)};
 }
 
-base::Result<Term> last_term(Connection& connection) {
+base::Result<Term> last_term(DbConnection& connection) {
   Query query(connection, "SELECT term FROM leadership");
   ZKP_TRY(const bool found, query.next());
   if (found) return Term{query.unsigned_number(0)};

@@ -10,8 +10,8 @@
 namespace zkp::cluster::store::sqlite {
 
 // Fails with failed_precondition if a term newer than `term` has taken over.
-base::Status fence(Connection& connection, Term term);
-base::Result<Term> last_term(Connection& connection);  // The latest term that took over.
+base::Status fence(DbConnection& connection, Term term);
+base::Result<Term> last_term(DbConnection& connection);  // The latest term that took over.
 
 // Gives the parts of the store access to one SQLite database. The network's database is a file
 // (sqlite_store.cpp), and tests keep theirs in memory (cluster/store/memory). It is thread-safe.
@@ -21,24 +21,25 @@ class Database {
 
   // Runs `operation`, a function Result<T>(Connection&) that only reads, and returns its result.
   template <class Read>
-  auto read(Read operation) -> std::invoke_result_t<Read, Connection&> {
-    std::optional<std::invoke_result_t<Read, Connection&>> result;
-    ZKP_CHECK(with_reader([&](Connection& connection) { result.emplace(operation(connection)); }));
+  auto read(Read operation) -> std::invoke_result_t<Read, DbConnection&> {
+    std::optional<std::invoke_result_t<Read, DbConnection&>> result;
+    ZKP_CHECK(
+        with_reader([&](DbConnection& connection) { result.emplace(operation(connection)); }));
     return *std::move(result);
   }
-  // Runs Connection::all() for a query that only reads.
+  // Runs DbConnection::all() for a query that only reads.
   template <class T, class Read, class... Values>
   base::Result<std::vector<T>> all(Read read_row, const char* sql, const Values&... values) {
-    return read([&](Connection& c) { return c.all<T>(read_row, sql, values...); });
+    return read([&](DbConnection& c) { return c.all<T>(read_row, sql, values...); });
   }
 
   // Runs `operation`, a function Result<T>(Connection&, Notifications&), and waits for the commit.
   // If the operation fails, its changes are undone. Otherwise its notifications are posted.
   // REQUIRES: the caller is not itself such an operation.
   template <class Write>
-  auto write(Write operation) -> std::invoke_result_t<Write, Connection&, Notifications&> {
-    std::optional<std::invoke_result_t<Write, Connection&, Notifications&>> result;
-    ZKP_CHECK(commit([&](Connection& connection, Notifications& notifications) -> base::Status {
+  auto write(Write operation) -> std::invoke_result_t<Write, DbConnection&, Notifications&> {
+    std::optional<std::invoke_result_t<Write, DbConnection&, Notifications&>> result;
+    ZKP_CHECK(commit([&](DbConnection& connection, Notifications& notifications) -> base::Status {
       result.emplace(operation(connection, notifications));
       return result->ok() ? base::Status() : result->error();
     }));
@@ -47,8 +48,8 @@ class Database {
   // Runs a write of the leader, unless fence() rejects its term.
   template <class Write>
   auto write_as_leader(Term term, Write operation) {
-    using Result = std::invoke_result_t<Write, Connection&, Notifications&>;
-    return write([&](Connection& connection, Notifications& notifications) -> Result {
+    using Result = std::invoke_result_t<Write, DbConnection&, Notifications&>;
+    return write([&](DbConnection& connection, Notifications& notifications) -> Result {
       ZKP_CHECK(fence(connection, term));
       return operation(connection, notifications);
     });
@@ -58,7 +59,7 @@ class Database {
   [[nodiscard]] virtual base::Time now() const = 0;
 
  private:
-  virtual base::Status with_reader(const std::function<void(Connection&)>& operation) = 0;
+  virtual base::Status with_reader(const std::function<void(DbConnection&)>& operation) = 0;
   virtual base::Status commit(Writer::Operation operation) = 0;
 };
 

@@ -14,7 +14,7 @@ using base::ErrorCode;
 // The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
 constexpr std::size_t kFormat1Version = 2, kFormat2Version = 3;
 
-base::Result<std::uint64_t> version_of(Connection& connection) {
+base::Result<std::uint64_t> version_of(DbConnection& connection) {
   return connection.number("PRAGMA user_version");
 }
 
@@ -26,12 +26,12 @@ std::uint64_t id_of_first(std::size_t count) {
   return id;
 }
 
-base::Status run_all(Connection& connection, std::span<const char* const> scripts) {
+base::Status run_all(DbConnection& connection, std::span<const char* const> scripts) {
   for (const char* script : scripts) ZKP_CHECK(connection.execute(script));
   return {};
 }
 
-base::Status run_missing(Connection& connection) {
+base::Status run_missing(DbConnection& connection) {
   ZKP_TRY(std::size_t version, version_of(connection));
   ZKP_TRY(const std::uint64_t id, connection.number("PRAGMA application_id"));
   if (version > migrations().size()) {
@@ -59,11 +59,11 @@ base::Status run_missing(Connection& connection) {
 
 }  // namespace
 
-base::Status migrate(Connection& connection) {
+base::Status migrate(DbConnection& connection) {
   return connection.transact([&] { return run_missing(connection); });
 }
 
-base::Status check_version(Connection& connection) {
+base::Status check_version(DbConnection& connection) {
   ZKP_TRY(const std::size_t version, version_of(connection));
   if (version == migrations().size()) return {};
   return Error{ErrorCode::failed_precondition,

@@ -17,9 +17,9 @@ std::span<const char* const> format_1_conversion();
 
 // Applies the missing migrations in one transaction. Fails with failed_precondition if the schema
 // is newer than this program, or was made with other texts.
-base::Status migrate(Connection& connection);
+base::Status migrate(DbConnection& connection);
 
 // Fails with failed_precondition if the schema is older or newer than this program.
-base::Status check_version(Connection& connection);
+base::Status check_version(DbConnection& connection);
 
 }  // namespace zkp::cluster::store::sqlite

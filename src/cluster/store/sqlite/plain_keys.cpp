@@ -19,7 +19,7 @@ TaskIdentity read_task_identity(const Row& row) {
 }
 
 // A task loses its key if another one has the hashed key already.
-base::Status hash_if_plain(Connection& connection, const std::vector<TaskIdentity>& tasks) {
+base::Status hash_if_plain(DbConnection& connection, const std::vector<TaskIdentity>& tasks) {
   for (const auto& [id, project, identity] : tasks) {
     if (identity.key.empty() || identity.key.starts_with("hash ")) continue;
     const RequestIdentity hashed = identity.hashed(project);
@@ -34,7 +34,7 @@ base::Status hash_if_plain(Connection& connection, const std::vector<TaskIdentit
 
 }  // namespace
 
-base::Status hash_keys(Connection& connection, const ProjectId& project,
+base::Status hash_keys(DbConnection& connection, const ProjectId& project,
                        const std::vector<std::string>& plain_keys) {
   constexpr const char* kSql = ZKP_SELECT_IDENTITIES "WHERE project = ? AND idempotency_key = ?";
   for (const std::string& key : plain_keys) {
@@ -44,7 +44,7 @@ base::Status hash_keys(Connection& connection, const ProjectId& project,
   return {};
 }
 
-base::Result<bool> hash_next_keys(Connection& connection, std::size_t limit) {
+base::Result<bool> hash_next_keys(DbConnection& connection, std::size_t limit) {
   constexpr const char* kSql =
       ZKP_SELECT_IDENTITIES "WHERE id > (SELECT after_id FROM plain_keys) ORDER BY id LIMIT ?";
   ZKP_TRY(const auto tasks, connection.all<TaskIdentity>(read_task_identity, kSql, limit));

@@ -5,8 +5,8 @@
 // Implements TaskStore::hash_keys() and hash_next_keys(). REQUIRES: a transaction is open.
 namespace zkp::cluster::store::sqlite {
 
-base::Status hash_keys(Connection& connection, const ProjectId& project,
+base::Status hash_keys(DbConnection& connection, const ProjectId& project,
                        const std::vector<std::string>& plain_keys);
-base::Result<bool> hash_next_keys(Connection& connection, std::size_t limit);
+base::Result<bool> hash_next_keys(DbConnection& connection, std::size_t limit);
 
 }  // namespace zkp::cluster::store::sqlite

@@ -8,7 +8,7 @@ namespace zkp::cluster::store::sqlite {
 namespace {
 
 TEST(Sqlite, TheSchemaFileIsCurrent) {
-  const auto connection = Connection::open(":memory:", Connection::Mode::write).value();
+  const auto connection = DbConnection::open(":memory:", DbConnection::Mode::write).value();
   ASSERT_TRUE(migrate(*connection).ok());
   // SQLite keeps the texts of the migrations, with their comments and line breaks.
   const auto on_one_line = [](const Row& row) {

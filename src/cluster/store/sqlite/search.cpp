@@ -33,7 +33,7 @@ const char* candidates_in(SearchIndex index) {
 #undef CANDIDATES
 
 // Returns the wanted label that the fewest tasks have, or an empty text if none is wanted.
-base::Result<std::string> rarest_label(Connection& connection, const TaskFilter& filter,
+base::Result<std::string> rarest_label(DbConnection& connection, const TaskFilter& filter,
                                        const std::string& end) {
   if (filter.labels.empty()) return std::string();
   if (filter.labels.size() == 1) return filter.labels.front();
@@ -49,7 +49,7 @@ base::Result<std::string> rarest_label(Connection& connection, const TaskFilter&
 }
 
 // Returns the least id that a matching task can have.
-base::Result<std::string> min_id(Connection& connection, const TaskFilter& filter,
+base::Result<std::string> min_id(DbConnection& connection, const TaskFilter& filter,
                                  const std::string& first) {
   if (!filter.created_from) return first;
   ZKP_TRY(
@@ -65,7 +65,7 @@ base::Result<std::string> min_id(Connection& connection, const TaskFilter& filte
 
 }  // namespace
 
-base::Result<TaskPage> search_tasks(Connection& connection, const TaskFilter& filter) {
+base::Result<TaskPage> search_tasks(DbConnection& connection, const TaskFilter& filter) {
   const IdRange range = id_range_of(filter);
   const std::string end = range.end.to_string();
   ZKP_TRY(const std::string first, min_id(connection, filter, range.first.to_string()));
@@ -93,7 +93,7 @@ base::Result<TaskPage> search_tasks(Connection& connection, const TaskFilter& fi
   return page_of(filter, std::move(matches), stopped_at);
 }
 
-base::Status index_labels(Connection& connection, const task::Task& task) {
+base::Status index_labels(DbConnection& connection, const task::Task& task) {
   std::vector<std::string> labels = task::label_lines(task.labels);
   if (task.has_upload) labels.emplace_back(kUploadLabel);
   for (const std::string& label : labels) {

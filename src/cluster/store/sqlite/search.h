@@ -5,8 +5,8 @@
 // SQLite's implementation of TaskStore::search(), and the index of labels that it reads.
 namespace zkp::cluster::store::sqlite {
 
-base::Result<TaskPage> search_tasks(Connection& connection, const TaskFilter& filter);
+base::Result<TaskPage> search_tasks(DbConnection& connection, const TaskFilter& filter);
 // REQUIRES: the task has just been inserted.
-base::Status index_labels(Connection& connection, const task::Task& task);
+base::Status index_labels(DbConnection& connection, const task::Task& task);
 
 }  // namespace zkp::cluster::store::sqlite

@@ -7,7 +7,7 @@ namespace {
 
 std::int64_t day_number(Day day) { return day.time_since_epoch().count(); }
 
-base::Status add_usage(Connection& connection, const ProjectId& project, const CircuitId& circuit,
+base::Status add_usage(DbConnection& connection, const ProjectId& project, const CircuitId& circuit,
                        base::Time time, const Usage& usage) {
   return connection.run(
       "INSERT INTO usage_days VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO UPDATE SET "
@@ -23,7 +23,7 @@ class SqliteAccounts final : public AccountStore {
   explicit SqliteAccounts(Database& database) : database_(database) {}
 
   base::Status add_api_key(const ApiKey& key, const Author& author) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_CHECK(c.run("INSERT INTO api_keys (" ZKP_API_KEY_COLUMNS
                       ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO NOTHING",
                       key.id, key.project, name_of(key.role), key.secret_hash,
@@ -46,7 +46,7 @@ class SqliteAccounts final : public AccountStore {
   }
   base::Status revoke_api_key(const std::string& id, const Author& author,
                               base::Time now) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_TRY(const auto project,
               c.first<std::string>(read_text, "SELECT project FROM api_keys WHERE id = ?", id));
       if (!project) return no_api_key(id);
@@ -66,7 +66,7 @@ class SqliteAccounts final : public AccountStore {
   }
   base::Status set_allowance(const ProjectId& project, const Allowance& allowance,
                              const Author& author, base::Time now) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_CHECK(
           c.run("INSERT INTO allowances VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE "
                 "SET weight = ?2, most_slots = ?3 WHERE (weight, most_slots) <> (?2, ?3)",
@@ -86,7 +86,7 @@ class SqliteAccounts final : public AccountStore {
 
   base::Status add_worker_time(const ProjectId& project, const CircuitId& circuit,
                                base::Duration time, base::Time now) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       const auto ms = static_cast<std::uint64_t>(time.count());
       ZKP_CHECK(add_usage(c, project, circuit, now, {.worker_ms = ms}));
       return c.run(
@@ -139,12 +139,12 @@ std::unique_ptr<AccountStore> make_accounts(Database& database) {
   return std::make_unique<SqliteAccounts>(database);
 }
 
-base::Status log_change(Connection& connection, const AuditEntry& entry) {
+base::Status log_change(DbConnection& connection, const AuditEntry& entry) {
   return connection.run("INSERT INTO audit_log (at, author, project, change) VALUES (?, ?, ?, ?)",
                         entry.at, entry.author.name, entry.project, entry.change);
 }
 
-base::Status count_usage(Connection& connection, const task::TaskRecord& record) {
+base::Status count_usage(DbConnection& connection, const task::TaskRecord& record) {
   const task::Task& task = record.task;
   ZKP_ASSERT(task.finished_at.has_value());
   return add_usage(connection, task.project, task.statement.circuit, *task.finished_at,

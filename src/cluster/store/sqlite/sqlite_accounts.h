@@ -8,8 +8,8 @@ namespace zkp::cluster::store::sqlite {
 // REQUIRES: the database outlives the result.
 std::unique_ptr<AccountStore> make_accounts(Database& database);
 
-base::Status log_change(Connection& connection, const AuditEntry& entry);
+base::Status log_change(DbConnection& connection, const AuditEntry& entry);
 // REQUIRES: the task has just ended.
-base::Status count_usage(Connection& connection, const task::TaskRecord& record);
+base::Status count_usage(DbConnection& connection, const task::TaskRecord& record);
 
 }  // namespace zkp::cluster::store::sqlite

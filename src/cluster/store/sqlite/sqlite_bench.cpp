@@ -56,7 +56,7 @@ void backlog(benchmark::State& state) {
     const std::string script =
         insert_backlog(sql, 11 * waiting, waiting, true) + insert_backlog(sql, waiting, 0, false);
     const auto connection =
-        sqlite::Connection::open(place / kSqliteFile, sqlite::Connection::Mode::write).value();
+        sqlite::DbConnection::open(place / kSqliteFile, sqlite::DbConnection::Mode::write).value();
     ZKP_ASSERT(connection->execute(script.c_str()).ok() && connection->empty_log().ok());
     return store;
   });

@@ -9,7 +9,7 @@
 namespace zkp::cluster::store::sqlite {
 namespace {
 
-base::Result<Circuit> find_live_circuit(Connection& connection, const CircuitId& id) {
+base::Result<Circuit> find_live_circuit(DbConnection& connection, const CircuitId& id) {
   constexpr const char* kSql = "SELECT " ZKP_CIRCUIT_COLUMNS " FROM live_circuits c WHERE id = ?";
   ZKP_TRY(auto circuit, connection.first<Circuit>(read_circuit, kSql, id.to_string()));
   if (!circuit) return no_circuit(id.to_string());
@@ -22,14 +22,14 @@ std::string text_of(const task::Failure& failure) {
 }
 
 // Returns 0 if no version is current.
-base::Result<std::uint64_t> current_version(Connection& connection, const CircuitName& name) {
+base::Result<std::uint64_t> current_version(DbConnection& connection, const CircuitName& name) {
   return connection.number(
       "SELECT version FROM circuit_names WHERE project = ? AND circuit_type = ?", name.project,
       name.name);
 }
 
 // The audit log records only the replacement of another version.
-base::Status make_current(Connection& connection, const CircuitName& name,
+base::Status make_current(DbConnection& connection, const CircuitName& name,
                           const VersionChange& change) {
   ZKP_CHECK(connection.run("INSERT OR REPLACE INTO circuit_names VALUES (?, ?, ?)", name.project,
                            name.name, change.to));
@@ -40,7 +40,7 @@ base::Status make_current(Connection& connection, const CircuitName& name,
 
 // Chooses a current version if there is none or if it has failed. See
 // CircuitStore::current_circuit().
-base::Status replace_failed_version(Connection& connection, const CircuitName& name,
+base::Status replace_failed_version(DbConnection& connection, const CircuitName& name,
                                     base::Time now) {
   constexpr const char* kSql =
       "SELECT version FROM next_versions WHERE project = ? AND circuit_type = ?";
@@ -50,7 +50,7 @@ base::Status replace_failed_version(Connection& connection, const CircuitName& n
   return make_current(connection, name, {current, next, {kNetworkAsAuthor}, now});
 }
 
-base::Result<Inventory> read_inventory(Connection& connection, const ProjectId& project,
+base::Result<Inventory> read_inventory(DbConnection& connection, const ProjectId& project,
                                        const std::set<std::string>& digests) {
   Query totals(connection,
                "SELECT (SELECT count(*) FROM circuits INDEXED BY live_versions WHERE project = ?1 "
@@ -72,7 +72,7 @@ base::Result<Inventory> read_inventory(Connection& connection, const ProjectId& 
 }
 
 // Adds the files of a version to the project's inventory. Fails if VersionLimits::check() does.
-base::Status add_files(Connection& connection, const ProjectId& project, const Circuit& circuit,
+base::Status add_files(DbConnection& connection, const ProjectId& project, const Circuit& circuit,
                        const VersionLimits& limits) {
   ZKP_TRY(const Inventory before, read_inventory(connection, project, files_of(circuit)));
   ZKP_CHECK(limits.check(before, limits.more_bytes(before)));
@@ -87,7 +87,7 @@ base::Status add_files(Connection& connection, const ProjectId& project, const C
 }
 
 // Takes the files of a version out of the project's inventory.
-base::Status release_files(Connection& connection, const ProjectId& project,
+base::Status release_files(DbConnection& connection, const ProjectId& project,
                            const Circuit& circuit) {
   for (const std::string& digest : files_of(circuit)) {
     for (const char* sql :
@@ -99,8 +99,9 @@ base::Status release_files(Connection& connection, const ProjectId& project,
   return {};
 }
 
-base::Result<Circuit> add_version(Connection& connection, const CircuitName& name, Circuit circuit,
-                                  const Author& author, const VersionLimits& limits) {
+base::Result<Circuit> add_version(DbConnection& connection, const CircuitName& name,
+                                  Circuit circuit, const Author& author,
+                                  const VersionLimits& limits) {
   circuit.references_digest.clear();
   constexpr const char* kSameFiles =
       "SELECT version FROM live_circuits WHERE project = ? AND circuit_type = ? "
@@ -145,7 +146,7 @@ base::Result<Circuit> add_version(Connection& connection, const CircuitName& nam
   return find_live_circuit(connection, id);
 }
 
-base::Result<Circuit> set_timing(Connection& connection, const Circuit& version,
+base::Result<Circuit> set_timing(DbConnection& connection, const Circuit& version,
                                  statement::Timing timing, const Author& author, base::Time now) {
   const std::string id = version.id.to_string(), name(name_of(timing));
   ZKP_TRY(const auto same,
@@ -158,7 +159,7 @@ base::Result<Circuit> set_timing(Connection& connection, const Circuit& version,
   return find_live_circuit(connection, version.id);
 }
 
-base::Result<Circuit> replace_references(Connection& connection, const ReferencesChange& change,
+base::Result<Circuit> replace_references(DbConnection& connection, const ReferencesChange& change,
                                          const VersionLimits& limits) {
   ZKP_TRY(const Circuit before, find_live_circuit(connection, change.circuit));
   Circuit after = before;
@@ -179,7 +180,7 @@ base::Result<Circuit> replace_references(Connection& connection, const Reference
   return find_live_circuit(connection, after.id);
 }
 
-base::Result<Deletion::Facts> facts_for(Connection& connection, const Deletion& deletion) {
+base::Result<Deletion::Facts> facts_for(DbConnection& connection, const Deletion& deletion) {
   Query row(connection,
             "SELECT c.version, c.version IS n.version, "
             "(SELECT count(*) FROM tasks WHERE circuit_id = c.id AND status = 'pending') + "
@@ -204,7 +205,7 @@ base::Result<Deletion::Facts> facts_for(Connection& connection, const Deletion& 
                          unfinished};
 }
 
-base::Status delete_version(Connection& connection, const Deletion& deletion,
+base::Status delete_version(DbConnection& connection, const Deletion& deletion,
                             std::uint64_t version) {
   const auto& [project, name] = deletion.name;
   ZKP_TRY(const Circuit circuit,
@@ -228,7 +229,7 @@ class SqliteCircuits final : public CircuitStore {
   explicit SqliteCircuits(Database& database) : database_(database) {}
 
   base::Result<Circuit> find_circuit(const CircuitId& id) override {
-    return database_.read([&](Connection& c) { return find_live_circuit(c, id); });
+    return database_.read([&](DbConnection& c) { return find_live_circuit(c, id); });
   }
   base::Result<Circuit> find_circuit_by_key(const ProjectId& project, const std::string& key_digest,
                                             const std::vector<std::string>& names) override {
@@ -288,7 +289,7 @@ class SqliteCircuits final : public CircuitStore {
   }
   base::Result<std::set<std::string>> existing_names(
       const ProjectId& project, const std::vector<std::string>& names) override {
-    return database_.read([&](Connection& c) -> base::Result<std::set<std::string>> {
+    return database_.read([&](DbConnection& c) -> base::Result<std::set<std::string>> {
       std::set<std::string> existing;
       for (const std::string& name : names) {
         ZKP_TRY(const auto found,
@@ -301,7 +302,7 @@ class SqliteCircuits final : public CircuitStore {
   }
   base::Result<Inventory> inventory(const ProjectId& project,
                                     const std::set<std::string>& digests) override {
-    return database_.read([&](Connection& c) { return read_inventory(c, project, digests); });
+    return database_.read([&](DbConnection& c) { return read_inventory(c, project, digests); });
   }
   base::Result<std::set<std::string>> files_of_circuits() override {
     constexpr const char* kSql =
@@ -315,7 +316,7 @@ class SqliteCircuits final : public CircuitStore {
   base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
                                          const Author& author, const VersionLimits& limits,
                                          std::optional<statement::Timing> timing) override {
-    return database_.write([&](Connection& c, Notifications&) {
+    return database_.write([&](DbConnection& c, Notifications&) {
       auto version = add_version(c, name, circuit, author, limits);
       if (!version.ok() || !timing) return version;
       return set_timing(c, *version, *timing, author, circuit.created_at);
@@ -324,10 +325,10 @@ class SqliteCircuits final : public CircuitStore {
   base::Result<Circuit> set_references(const ReferencesChange& change,
                                        const VersionLimits& limits) override {
     return database_.write(
-        [&](Connection& c, Notifications&) { return replace_references(c, change, limits); });
+        [&](DbConnection& c, Notifications&) { return replace_references(c, change, limits); });
   }
   base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Result<Outcome> {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Result<Outcome> {
       ZKP_TRY(const auto current, current_version(c, name));
       if (current == change.to) return Outcome::applied;
       if (current == 0 || current != change.from) return Outcome::superseded;
@@ -339,7 +340,7 @@ class SqliteCircuits final : public CircuitStore {
     });
   }
   base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       // The condition matches statement::has_final_names().
       ZKP_CHECK(
           c.run("UPDATE circuits SET inputs_json = "
@@ -350,7 +351,7 @@ class SqliteCircuits final : public CircuitStore {
     });
   }
   base::Status delete_circuits(const Deletion& deletion) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_TRY(const Deletion::Facts facts, facts_for(c, deletion));
       ZKP_CHECK(deletion.check(facts));
       for (const auto& entry : deletion.versions)
@@ -381,7 +382,7 @@ class SqliteCircuits final : public CircuitStore {
 
   base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
                                const BuiltInCharge& charge) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_TRY(const auto known, c.number("SELECT 1 FROM circuits WHERE id = ?1 UNION ALL "
                                          "SELECT 1 FROM built_in_charges WHERE circuit_id = ?1",
                                          shape.id()));
@@ -402,7 +403,8 @@ class SqliteCircuits final : public CircuitStore {
   }
   base::Result<Circuit> publish_circuit(Term term, const Circuit& circuit) override {
     const CircuitName name = circuit.id.name();
-    const auto publish = [&](Connection& c, Notifications& notifications) -> base::Result<Circuit> {
+    const auto publish = [&](DbConnection& c,
+                             Notifications& notifications) -> base::Result<Circuit> {
       ZKP_CHECK(c.run(
           "INSERT INTO circuits (id, project, circuit_type, ready, circuit_digest, key_digest, "
           "verification_key_json, setup_kind, constraint_count, memory_bytes, created_at) "
@@ -421,7 +423,7 @@ class SqliteCircuits final : public CircuitStore {
   base::Result<std::vector<TaskId>> fail_circuit(Term term, const CircuitId& id,
                                                  const task::Failure& failure,
                                                  base::Time now) override {
-    const auto fail = [&](Connection& c,
+    const auto fail = [&](DbConnection& c,
                           Notifications& notifications) -> base::Result<std::vector<TaskId>> {
       ZKP_CHECK(c.run("UPDATE circuits SET failure = ? WHERE id = ? AND ready = 0",
                       text_of(failure), id.to_string()));
@@ -446,7 +448,7 @@ std::unique_ptr<CircuitStore> make_circuits(Database& database) {
   return std::make_unique<SqliteCircuits>(database);
 }
 
-base::Status check_not_deleted(Connection& connection, const CircuitId& id) {
+base::Status check_not_deleted(DbConnection& connection, const CircuitId& id) {
   ZKP_TRY(const auto deleted,
           connection.number(
               "SELECT 1 FROM circuits c WHERE id = ? AND (deleted_at IS NOT NULL OR " ZKP_IS_REVOKED
@@ -455,7 +457,7 @@ base::Status check_not_deleted(Connection& connection, const CircuitId& id) {
   return deleted > 0 ? circuit_was_deleted(id) : base::Status();
 }
 
-base::Status rate_circuit(Connection& connection, const task::Task& task) {
+base::Status rate_circuit(DbConnection& connection, const task::Task& task) {
   const CircuitId& circuit = task.statement.circuit;
   // The result for a secret share cannot be verified, so it says nothing about the circuit.
   if (task.proof && task.statement.inputs != statement::InputKind::share) {
@@ -480,7 +482,7 @@ base::Status rate_circuit(Connection& connection, const task::Task& task) {
 }
 
 // A file that is lost counts as empty.
-base::Status fill_in_file_sizes(Connection& connection, const std::filesystem::path& artifacts) {
+base::Status fill_in_file_sizes(DbConnection& connection, const std::filesystem::path& artifacts) {
   ZKP_TRY(const auto digests,
           connection.all<std::string>(
               read_text, "SELECT DISTINCT digest FROM project_files WHERE size_bytes IS NULL"));

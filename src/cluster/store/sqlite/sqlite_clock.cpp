@@ -3,12 +3,12 @@
 namespace zkp::cluster::store::sqlite {
 namespace {
 
-base::Result<std::optional<ClockMark>> find_mark(Connection& connection) {
+base::Result<std::optional<ClockMark>> find_mark(DbConnection& connection) {
   return connection.first<ClockMark>(
       read_clock_mark, "SELECT marked_at, database_time, steady_since FROM clock_mark");
 }
 
-base::Result<bool> depends_on_time(Connection& connection, base::Time time) {
+base::Result<bool> depends_on_time(DbConnection& connection, base::Time time) {
   constexpr const char* kSql =
       "SELECT EXISTS (SELECT 1 FROM tasks WHERE status IN ('assigned', 'running')) "
       "OR EXISTS (SELECT 1 FROM tasks WHERE finished_at IS NULL AND deadline_at IS NOT NULL) "
@@ -19,7 +19,7 @@ base::Result<bool> depends_on_time(Connection& connection, base::Time time) {
 }
 
 // Returns the last time up to `time` at which the network is known to have run, or else `time`.
-base::Result<base::Time> last_known_time(Connection& connection, base::Time time) {
+base::Result<base::Time> last_known_time(DbConnection& connection, base::Time time) {
   ZKP_TRY(const auto mark, find_mark(connection));
   if (mark) return mark->time;
   ZKP_TRY(
@@ -30,7 +30,7 @@ base::Result<base::Time> last_known_time(Connection& connection, base::Time time
   return last_end.value_or(time);
 }
 
-base::Status update_gaps(Connection& connection, base::Time previous, base::Time time) {
+base::Status update_gaps(DbConnection& connection, base::Time previous, base::Time time) {
   if (time < previous) {
     ZKP_CHECK(connection.run("DELETE FROM clock_gaps WHERE began >= ?", time));
     return connection.run("UPDATE clock_gaps SET ended = ?1 WHERE ended > ?1", time);
@@ -55,14 +55,14 @@ class SqliteClock final : public ClockStore {
   base::Result<ClockReading> read() override {
     ZKP_TRY(const auto mark, database_.read(find_mark));
     ClockReading reading{.database_time = database_.now(), .mark = mark};
-    ZKP_TRY(const auto retention_ms, database_.read([](Connection& c) {
+    ZKP_TRY(const auto retention_ms, database_.read([](DbConnection& c) {
       return c.number("SELECT retention_ms FROM retention");
     }));
     if (retention_ms > 0) reading.retention = base::Duration(retention_ms);
     return reading;
   }
   base::Status set_retention(Term term, base::Duration retention) override {
-    return database_.write_as_leader(term, [&](Connection& c, Notifications&) {
+    return database_.write_as_leader(term, [&](DbConnection& c, Notifications&) {
       return c.run("REPLACE INTO retention VALUES (1, ?)",
                    static_cast<std::uint64_t>(retention.count()));
     });
@@ -72,7 +72,7 @@ class SqliteClock final : public ClockStore {
                                    "SELECT began, ended FROM clock_gaps ORDER BY began");
   }
   base::Result<bool> write(Term term, const ClockMark& mark, Condition condition) override {
-    const auto replace = [&](Connection& c, Notifications&) -> base::Result<bool> {
+    const auto replace = [&](DbConnection& c, Notifications&) -> base::Result<bool> {
       if (condition != Condition::always) {
         ZKP_TRY(const bool is_needed, depends_on_time(c, mark.time));
         if (is_needed) return false;

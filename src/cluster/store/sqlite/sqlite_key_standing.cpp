@@ -21,7 +21,7 @@ base::Result<KeyStanding> read_standing(Database& database, const ProjectKey& ke
 }
 
 base::Status write_lower_label(Database& database, const LabelChange& change) {
-  return database.write([&](Connection& c, Notifications&) -> base::Status {
+  return database.write([&](DbConnection& c, Notifications&) -> base::Status {
     const auto& [project, digest, json] = change.key;
     ZKP_CHECK(c.run("REPLACE INTO version_flaws SELECT id, ?5 FROM circuits c" ZKP_WITH_KEY
                     "AND ?5 <> '' AND (setup_kind NOT IN ('insecure', ?4) OR setup_kind = ?4 "
@@ -35,7 +35,7 @@ base::Status write_lower_label(Database& database, const LabelChange& change) {
 }
 
 base::Status write_restored_label(Database& database, const LabelRestoration& restoration) {
-  return database.write([&](Connection& c, Notifications&) -> base::Status {
+  return database.write([&](DbConnection& c, Notifications&) -> base::Status {
     const auto& [project, digest, json] = restoration.key;
     ZKP_CHECK(c.run("DELETE FROM version_flaws WHERE id IN (SELECT id FROM circuits" ZKP_WITH_KEY
                     ")",
@@ -52,14 +52,15 @@ base::Result<std::vector<CircuitId>> read_unjudged(Database& database) {
 }
 
 base::Status write_judged(Database& database, const CircuitId& id) {
-  return database.write([&](Connection& c, Notifications&) {
+  return database.write([&](DbConnection& c, Notifications&) {
     return c.run("DELETE FROM unjudged_versions WHERE id = ?", id.to_string());
   });
 }
 
 base::Result<std::vector<CircuitId>> write_revocation(Database& database,
                                                       const Revocation& revocation) {
-  return database.write([&](Connection& c, Notifications&) -> base::Result<std::vector<CircuitId>> {
+  return database.write([&](DbConnection& c,
+                            Notifications&) -> base::Result<std::vector<CircuitId>> {
     const auto& [project, digest, json] = revocation.key;
     ZKP_CHECK(revocation.is_revoked
                   ? c.run("INSERT OR IGNORE INTO revoked_keys VALUES (?, ?, ?, ?)", project, digest,
@@ -80,7 +81,7 @@ base::Result<std::size_t> cancel_unfinished(Database& database, const ProjectKey
       "SELECT id FROM tasks WHERE status IN ('assigned', 'running') AND circuit_id IN versions "
       "UNION ALL SELECT id FROM tasks WHERE status = 'pending' AND circuit_id IN versions LIMIT ?4";
   const Transition cancel = [&](task::TaskRecord& record) { return task::cancel(record, now); };
-  const auto cancel_some = [&](Connection& c,
+  const auto cancel_some = [&](DbConnection& c,
                                Notifications& notifications) -> base::Result<std::size_t> {
     ZKP_TRY(const auto ids, c.all<TaskId>(read_id, kSql, key.project, key.digest,
                                           key.verification_key_json, kCancelledAtOnce));

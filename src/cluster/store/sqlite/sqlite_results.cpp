@@ -11,7 +11,7 @@ class SqliteResults final : public ResultStore {
 
   base::Result<StreamPiece> read(const ProjectId& project, std::uint64_t first,
                                  std::size_t limit) override {
-    return database_.read([&](Connection& c) -> base::Result<StreamPiece> {
+    return database_.read([&](DbConnection& c) -> base::Result<StreamPiece> {
       // While this query is open, the next one reads the same snapshot.
       Query head(c, "SELECT max(head) FROM stream_heads WHERE project = ?", project);
       ZKP_CHECK(head.next());
@@ -29,7 +29,7 @@ class SqliteResults final : public ResultStore {
   base::Result<std::map<ProjectId, std::uint64_t>> heads(
       const std::vector<ProjectId>& projects) override {
     std::map<ProjectId, std::uint64_t> found;
-    ZKP_CHECK(database_.read([&](Connection& c) -> base::Status {
+    ZKP_CHECK(database_.read([&](DbConnection& c) -> base::Status {
       for (const ProjectId& project : projects) {
         ZKP_TRY(found[project],
                 c.number("SELECT head FROM stream_heads WHERE project = ?", project));
@@ -49,7 +49,7 @@ std::unique_ptr<ResultStore> make_results(Database& database) {
   return std::make_unique<SqliteResults>(database);
 }
 
-base::Status append_result(Connection& connection, const task::Task& task) {
+base::Status append_result(DbConnection& connection, const task::Task& task) {
   ZKP_CHECK(connection.run(
       "INSERT INTO stream_heads VALUES (?, 1) ON CONFLICT DO UPDATE SET head = head + 1",
       task.project));

@@ -9,6 +9,6 @@ namespace zkp::cluster::store::sqlite {
 std::unique_ptr<ResultStore> make_results(Database& database);
 
 // Appends a task to its project's stream. REQUIRES: the task has just ended.
-base::Status append_result(Connection& connection, const task::Task& task);
+base::Status append_result(DbConnection& connection, const task::Task& task);
 
 }  // namespace zkp::cluster::store::sqlite

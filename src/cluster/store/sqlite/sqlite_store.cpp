@@ -10,13 +10,13 @@
 namespace zkp::cluster::store {
 namespace {
 
-using sqlite::Connection;
+using sqlite::DbConnection;
 
 // A database in a file. One thread writes, and each concurrent query has its own connection.
 class FileDatabase final : public sqlite::Database {
  public:
   FileDatabase(std::optional<base::FolderLock> lock, std::filesystem::path file,
-               std::unique_ptr<Connection> connection)
+               std::unique_ptr<DbConnection> connection)
       : lock_(std::move(lock)),
         file_(std::move(file)),
         writer_(std::move(connection),
@@ -28,8 +28,8 @@ class FileDatabase final : public sqlite::Database {
  private:
   static constexpr std::size_t kMaxIdleReaders = 8;
 
-  base::Status with_reader(const std::function<void(Connection&)>& operation) override {
-    ZKP_TRY(std::unique_ptr<Connection> connection, take_reader());
+  base::Status with_reader(const std::function<void(DbConnection&)>& operation) override {
+    ZKP_TRY(std::unique_ptr<DbConnection> connection, take_reader());
     operation(*connection);
     const std::lock_guard lock(mutex_);
     if (idle_readers_.size() < kMaxIdleReaders) idle_readers_.push_back(std::move(connection));
@@ -39,20 +39,20 @@ class FileDatabase final : public sqlite::Database {
     return writer_.run(std::move(operation));
   }
 
-  base::Result<std::unique_ptr<Connection>> take_reader() {
+  base::Result<std::unique_ptr<DbConnection>> take_reader() {
     if (const std::lock_guard lock(mutex_); !idle_readers_.empty()) {
       auto connection = std::move(idle_readers_.back());
       idle_readers_.pop_back();
       return connection;
     }
-    return Connection::open(file_, Connection::Mode::read);
+    return DbConnection::open(file_, DbConnection::Mode::read);
   }
 
   const std::optional<base::FolderLock> lock_;
   const std::filesystem::path file_;
   Notifier notifier_;
   std::mutex mutex_;
-  std::vector<std::unique_ptr<Connection>> idle_readers_;
+  std::vector<std::unique_ptr<DbConnection>> idle_readers_;
   sqlite::Writer writer_;  // The writer's thread uses notifier_, so it is declared last.
 };
 
@@ -61,7 +61,8 @@ class FileDatabase final : public sqlite::Database {
 base::Result<std::unique_ptr<Store>> open_sqlite_store(const std::filesystem::path& folder) {
   ZKP_TRY(base::FolderLock lock, base::FolderLock::take(folder));
   const std::filesystem::path file = folder / kSqliteFile;
-  ZKP_TRY(std::unique_ptr<Connection> connection, Connection::open(file, Connection::Mode::write));
+  ZKP_TRY(std::unique_ptr<DbConnection> connection,
+          DbConnection::open(file, DbConnection::Mode::write));
   ZKP_CHECK(sqlite::migrate(*connection));
   ZKP_CHECK(sqlite::fill_in_file_sizes(*connection, folder / kArtifactsFolder));
   return sqlite::make_store(
@@ -71,7 +72,8 @@ base::Result<std::unique_ptr<Store>> open_sqlite_store(const std::filesystem::pa
 base::Result<std::unique_ptr<Store>> open_sqlite_store_without_lock(
     const std::filesystem::path& folder) {
   const std::filesystem::path file = folder / kSqliteFile;
-  ZKP_TRY(std::unique_ptr<Connection> connection, Connection::open(file, Connection::Mode::write));
+  ZKP_TRY(std::unique_ptr<DbConnection> connection,
+          DbConnection::open(file, DbConnection::Mode::write));
   ZKP_CHECK(sqlite::check_version(*connection));
   return sqlite::make_store(
       std::make_unique<FileDatabase>(std::nullopt, file, std::move(connection)));

@@ -32,7 +32,7 @@ constexpr const char* kHeadOfQueue =
 #undef PENDING
 
 // Adds the heads of the queues of one project, or of all projects if `only_project` is empty.
-base::Status add_heads(Connection& connection, const std::string& only_project, std::size_t limit,
+base::Status add_heads(DbConnection& connection, const std::string& only_project, std::size_t limit,
                        Time now, const std::optional<task::Abilities>& abilities,
                        std::vector<task::QueuedTask>& heads) {
   std::string project = only_project, circuit;
@@ -53,7 +53,7 @@ base::Status add_heads(Connection& connection, const std::string& only_project, 
   }
 }
 
-base::Result<std::set<ProjectId>> names_of(Connection& connection,
+base::Result<std::set<ProjectId>> names_of(DbConnection& connection,
                                            const task::SomeProjects& projects) {
   std::set<ProjectId> names = projects.names;
   for (const TaskId& id : projects.of_tasks) {
@@ -65,7 +65,7 @@ base::Result<std::set<ProjectId>> names_of(Connection& connection,
 }
 
 base::Result<std::vector<task::QueuedTask>> read_queue_heads(
-    Connection& connection, std::size_t limit, Time now,
+    DbConnection& connection, std::size_t limit, Time now,
     const std::optional<task::Abilities>& abilities,
     const std::optional<task::SomeProjects>& only) {
   std::set<ProjectId> projects{ProjectId{""}};
@@ -81,7 +81,7 @@ base::Result<std::vector<task::QueuedTask>> read_queue_heads(
 }
 
 // Without INDEXED BY, SQLite would read all tasks of the project.
-base::Result<Activity> read_activity(Connection& connection, const ProjectId& project,
+base::Result<Activity> read_activity(DbConnection& connection, const ProjectId& project,
                                      const Interval& interval) {
   const std::string first = TaskId::first_at(interval.from).to_string();
   const std::string end = TaskId::first_at(interval.end()).to_string();
@@ -112,18 +112,18 @@ base::Result<Activity> read_activity(Connection& connection, const ProjectId& pr
   return activity;
 }
 
-base::Result<std::optional<base::Bytes>> find_inputs(Connection& connection, const TaskId& id) {
+base::Result<std::optional<base::Bytes>> find_inputs(DbConnection& connection, const TaskId& id) {
   return connection.first<base::Bytes>([](const Row& row) { return row.bytes(0); },
                                        "SELECT sealed FROM task_inputs WHERE task_id = ?",
                                        id.to_string());
 }
 
 // A circuit keeps its row after its deletion, so every task has one.
-base::Result<task::CircuitFiles> files_for(Connection& connection, const Task& task) {
+base::Result<task::FileDigests> files_for(DbConnection& connection, const Task& task) {
   const std::string circuit = task.statement.circuit.to_string();
   Query query(connection, "SELECT circuit_digest, key_digest FROM circuits WHERE id = ?", circuit);
   ZKP_CHECK(query.next());
-  return task::CircuitFiles{query.text(0), query.text(1)};
+  return task::FileDigests{query.text(0), query.text(1)};
 }
 
 class SqliteTasks final : public TaskStore {
@@ -131,22 +131,24 @@ class SqliteTasks final : public TaskStore {
   explicit SqliteTasks(Database& database) : database_(database) {}
 
   base::Result<Submitted> submit(const Submission& submission, std::size_t max_pending) override {
-    return database_.write([&](Connection& c, Notifications& notifications) {
+    return database_.write([&](DbConnection& c, Notifications& notifications) {
       return sqlite::submit(c, notifications, submission, max_pending);
     });
   }
   base::Result<std::vector<base::Result<Submitted>>> submit_all(const Batch& batch,
                                                                 std::size_t max_pending) override {
-    return database_.write([&](Connection& c, Notifications& notifications) {
+    return database_.write([&](DbConnection& c, Notifications& notifications) {
       return sqlite::submit_all(c, notifications, batch, max_pending);
     });
   }
   base::Result<AdmissionState> admission_state(const ProjectId& project,
                                                const std::vector<std::string>& keys) override {
-    return database_.read([&](Connection& c) { return sqlite::admission_state(c, project, keys); });
+    return database_.read(
+        [&](DbConnection& c) { return sqlite::admission_state(c, project, keys); });
   }
   base::Result<Task> cancel(const TaskId& id, Time now) override {
-    return database_.write([&](Connection& c, Notifications& notifications) -> base::Result<Task> {
+    return database_.write([&](DbConnection& c,
+                               Notifications& notifications) -> base::Result<Task> {
       const Transition transition = [&](TaskRecord& record) { return task::cancel(record, now); };
       ZKP_TRY(const Outcome outcome, change_task(c, notifications, id, transition));
       ZKP_TRY(Task task, find_task(c, id));
@@ -156,13 +158,13 @@ class SqliteTasks final : public TaskStore {
   }
 
   base::Result<Task> find(const TaskId& id) override {
-    return database_.read([&](Connection& c) { return find_task(c, id); });
+    return database_.read([&](DbConnection& c) { return find_task(c, id); });
   }
   base::Result<std::vector<task::AttemptRecord>> attempts_of(const TaskId& id) override {
-    return database_.read([&](Connection& c) { return sqlite::attempts_of(c, id); });
+    return database_.read([&](DbConnection& c) { return sqlite::attempts_of(c, id); });
   }
   base::Result<base::Bytes> sealed_inputs(const TaskId& id) override {
-    ZKP_TRY(auto inputs, database_.read([&](Connection& c) { return find_inputs(c, id); }));
+    ZKP_TRY(auto inputs, database_.read([&](DbConnection& c) { return find_inputs(c, id); }));
     if (!inputs) return no_inputs(id);
     return *std::move(inputs);
   }
@@ -192,7 +194,7 @@ class SqliteTasks final : public TaskStore {
     return read_each<TaskOutline>(read_outline, kSql, project, ids);
   }
   base::Result<TaskPage> search(const TaskFilter& filter) override {
-    return database_.read([&](Connection& c) { return search_tasks(c, filter); });
+    return database_.read([&](DbConnection& c) { return search_tasks(c, filter); });
   }
   base::Result<std::vector<Task>> in_flight() override {
     return database_.all<Task>(
@@ -203,7 +205,7 @@ class SqliteTasks final : public TaskStore {
       std::size_t limit, Time now, const std::optional<task::Abilities>& abilities,
       const std::optional<task::SomeProjects>& only) override {
     return database_.read(
-        [&](Connection& c) { return read_queue_heads(c, limit, now, abilities, only); });
+        [&](DbConnection& c) { return read_queue_heads(c, limit, now, abilities, only); });
   }
   base::Result<std::optional<Time>> next_due(Time now) override {
     return query_time(
@@ -229,7 +231,7 @@ class SqliteTasks final : public TaskStore {
         "WHERE status = 'pending' ORDER BY id LIMIT 1");
   }
   base::Result<Activity> activity(const ProjectId& project, const Interval& interval) override {
-    return database_.read([&](Connection& c) { return read_activity(c, project, interval); });
+    return database_.read([&](DbConnection& c) { return read_activity(c, project, interval); });
   }
   base::Result<std::vector<Backlog>> backlog() override {
     constexpr const char* kSql =
@@ -250,34 +252,34 @@ class SqliteTasks final : public TaskStore {
   base::Result<std::map<TaskId, base::Bytes>> claim_all(Term term, const std::vector<Claim>& claims,
                                                         Time now) override {
     ZKP_TRY(const auto claimed,
-            change_all(term, claims, [&](Connection&, TaskRecord& record, const Claim& claim) {
+            change_all(term, claims, [&](DbConnection&, TaskRecord& record, const Claim& claim) {
               return task::claim(record, claim.attempt, claim.worker, term, now);
             }));
     // The inputs are read after the commit, because they are large and other writes would wait.
     std::map<TaskId, base::Bytes> all_inputs;
     for (const TaskId& id : claimed) {
-      ZKP_TRY(auto inputs, database_.read([&](Connection& c) { return find_inputs(c, id); }));
+      ZKP_TRY(auto inputs, database_.read([&](DbConnection& c) { return find_inputs(c, id); }));
       if (inputs) all_inputs[id] = *std::move(inputs);
     }
     return all_inputs;
   }
   base::Result<std::set<TaskId>> start_all(Term term, const std::vector<Start>& starts) override {
-    return change_all(term, starts, [&](Connection&, TaskRecord& record, const Start& start) {
+    return change_all(term, starts, [&](DbConnection&, TaskRecord& record, const Start& start) {
       return task::start(record, start.attempt, start.at);
     });
   }
   base::Status report_progress(Term term, const std::vector<Progress>& progress) override {
     ZKP_CHECK(
-        change_all(term, progress, [](Connection&, TaskRecord& record, const Progress& report) {
+        change_all(term, progress, [](DbConnection&, TaskRecord& record, const Progress& report) {
           return task::report_progress(record, report.attempt, report.fraction);
         }));
     return {};
   }
   base::Result<std::set<TaskId>> complete_all(Term term, const std::vector<Completion>& completions,
                                               Time now) override {
-    const auto complete = [&](Connection& c, TaskRecord& record,
+    const auto complete = [&](DbConnection& c, TaskRecord& record,
                               const Completion& completion) -> base::Result<Outcome> {
-      ZKP_TRY(const task::CircuitFiles files, files_for(c, record.task));
+      ZKP_TRY(const task::FileDigests files, files_for(c, record.task));
       if (completion.started_at) task::start(record, completion.attempt, *completion.started_at);
       return task::complete(record, completion.attempt, completion.proof, files, now,
                             completion.stages);
@@ -296,7 +298,7 @@ class SqliteTasks final : public TaskStore {
         term, id, [&](TaskRecord& record) { return task::fail(record, attempt, failure, now); });
   }
   base::Result<std::vector<TaskId>> fail_overdue(Term term, std::size_t limit, Time now) override {
-    const auto fail_some = [&](Connection& c,
+    const auto fail_some = [&](DbConnection& c,
                                Notifications& notifications) -> base::Result<std::vector<TaskId>> {
       constexpr const char* kSql =
           "SELECT id FROM tasks WHERE finished_at IS NULL "
@@ -310,19 +312,20 @@ class SqliteTasks final : public TaskStore {
   base::Status hash_keys(const ProjectId& project,
                          const std::vector<std::string>& plain_keys) override {
     return database_.write(
-        [&](Connection& c, Notifications&) { return sqlite::hash_keys(c, project, plain_keys); });
+        [&](DbConnection& c, Notifications&) { return sqlite::hash_keys(c, project, plain_keys); });
   }
   base::Result<bool> hash_next_keys(std::size_t limit) override {
     return database_.write(
-        [&](Connection& c, Notifications&) { return sqlite::hash_next_keys(c, limit); });
+        [&](DbConnection& c, Notifications&) { return sqlite::hash_next_keys(c, limit); });
   }
   base::Result<std::size_t> remove_finished(Term term, Time before, std::size_t limit) override {
     constexpr const char* kSql =
         "DELETE FROM tasks WHERE id IN (SELECT id FROM tasks WHERE finished_at < ? "
         "ORDER BY finished_at LIMIT ?) RETURNING id";
-    ZKP_TRY(const auto removed, database_.write_as_leader(term, [&](Connection& c, Notifications&) {
-      return c.all<std::string>(read_text, kSql, before, limit);
-    }));
+    ZKP_TRY(const auto removed,
+            database_.write_as_leader(term, [&](DbConnection& c, Notifications&) {
+              return c.all<std::string>(read_text, kSql, before, limit);
+            }));
     return removed.size();
   }
 
@@ -331,7 +334,7 @@ class SqliteTasks final : public TaskStore {
   template <class T, class Read>
   base::Result<std::vector<T>> read_each(Read read, const char* sql, const ProjectId& project,
                                          const std::vector<TaskId>& ids) {
-    return database_.read([&](Connection& c) -> base::Result<std::vector<T>> {
+    return database_.read([&](DbConnection& c) -> base::Result<std::vector<T>> {
       std::vector<T> items;
       for (const TaskId& id : ids) {
         ZKP_TRY(auto item, c.first<T>(read, sql, id.to_string(), project));
@@ -350,7 +353,7 @@ class SqliteTasks final : public TaskStore {
   }
 
   base::Result<Outcome> change_one(Term term, const TaskId& id, const Transition& transition) {
-    return database_.write_as_leader(term, [&](Connection& c, Notifications& notifications) {
+    return database_.write_as_leader(term, [&](DbConnection& c, Notifications& notifications) {
       return change_task(c, notifications, id, transition);
     });
   }
@@ -361,7 +364,7 @@ class SqliteTasks final : public TaskStore {
                                             Change change) {
     std::set<TaskId> applied;
     if (requests.empty()) return applied;
-    const auto change_each = [&](Connection& c, Notifications& notifications) -> base::Status {
+    const auto change_each = [&](DbConnection& c, Notifications& notifications) -> base::Status {
       for (const Request& request : requests) {
         const Transition transition = [&](TaskRecord& record) {
           return change(c, record, request);

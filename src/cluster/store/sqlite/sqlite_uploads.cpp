@@ -9,7 +9,7 @@ namespace {
 
 #define STATUS_OF_TASK "(SELECT status FROM tasks WHERE tasks.id = uploads.id)"
 
-base::Result<std::vector<Upload>> open_uploads(Connection& connection, const ProjectId& project) {
+base::Result<std::vector<Upload>> open_uploads(DbConnection& connection, const ProjectId& project) {
   return connection.all<Upload>(read_upload,
                                 "SELECT id, " ZKP_UPLOAD_COLUMNS
                                 ", '' FROM uploads WHERE project = ? AND kind <> 'used' "
@@ -17,7 +17,7 @@ base::Result<std::vector<Upload>> open_uploads(Connection& connection, const Pro
                                 project.value);
 }
 
-base::Result<TaskId> add_upload(Connection& connection, const Upload& upload,
+base::Result<TaskId> add_upload(DbConnection& connection, const Upload& upload,
                                 const UploadLimits& limits) {
   if (upload.circuit) ZKP_CHECK(check_not_deleted(connection, *upload.circuit));
   ZKP_TRY(const std::vector<Upload> open, open_uploads(connection, upload.project));
@@ -39,7 +39,8 @@ base::Result<TaskId> add_upload(Connection& connection, const Upload& upload,
   return id;
 }
 
-base::Status extend_upload(Connection& connection, const Upload& upload, std::uint64_t max_bytes) {
+base::Status extend_upload(DbConnection& connection, const Upload& upload,
+                           std::uint64_t max_bytes) {
   ZKP_TRY(const Upload before, find_upload(connection, upload.id));
   if (before.kind == kUsedUpload) return no_upload(upload.id);
   const std::uint64_t old_bytes = before.parts.size_bytes;
@@ -62,13 +63,14 @@ class SqliteUploads final : public UploadStore {
 
   base::Result<TaskId> add(const Upload& upload, const UploadLimits& limits) override {
     return database_.write(
-        [&](Connection& c, Notifications&) { return add_upload(c, upload, limits); });
+        [&](DbConnection& c, Notifications&) { return add_upload(c, upload, limits); });
   }
   base::Result<Upload> find(const TaskId& id) override {
-    return database_.write([&](Connection& c, Notifications&) { return find_upload(c, id); });
+    return database_.write([&](DbConnection& c, Notifications&) { return find_upload(c, id); });
   }
   base::Result<std::vector<Upload>> list_open(const ProjectId& project) override {
-    return database_.write([&](Connection& c, Notifications&) { return open_uploads(c, project); });
+    return database_.write(
+        [&](DbConnection& c, Notifications&) { return open_uploads(c, project); });
   }
   base::Result<std::set<TaskId>> ids() override {
     ZKP_TRY(const auto all, query_ids("SELECT id FROM uploads WHERE kind <> 'used'"));
@@ -77,7 +79,7 @@ class SqliteUploads final : public UploadStore {
 
   base::Status extend(const Upload& upload, std::uint64_t max_bytes) override {
     return database_.write(
-        [&](Connection& c, Notifications&) { return extend_upload(c, upload, max_bytes); });
+        [&](DbConnection& c, Notifications&) { return extend_upload(c, upload, max_bytes); });
   }
   base::Result<bool> set_expected(const TaskId& id,
                                   const statement::ExpectedSignals& expected) override {
@@ -109,7 +111,7 @@ class SqliteUploads final : public UploadStore {
   template <class... Values>
   base::Result<std::vector<TaskId>> query_ids(const char* sql, const Values&... values) {
     return database_.write(
-        [&](Connection& c, Notifications&) { return c.all<TaskId>(read_id, sql, values...); });
+        [&](DbConnection& c, Notifications&) { return c.all<TaskId>(read_id, sql, values...); });
   }
   // Returns whether the statement has returned an id.
   template <class... Values>
@@ -123,7 +125,7 @@ class SqliteUploads final : public UploadStore {
 
 }  // namespace
 
-base::Result<Upload> find_upload(Connection& connection, const TaskId& id) {
+base::Result<Upload> find_upload(DbConnection& connection, const TaskId& id) {
   constexpr const char* kSql =
       "SELECT id, " ZKP_UPLOAD_COLUMNS ", expected_signals FROM uploads WHERE id = ?";
   ZKP_TRY(auto found, connection.all<Upload>(read_upload, kSql, id.to_string()));
@@ -131,7 +133,7 @@ base::Result<Upload> find_upload(Connection& connection, const TaskId& id) {
   return found.front();
 }
 
-base::Result<std::uint64_t> held_input_bytes(Connection& connection, const ProjectId& project) {
+base::Result<std::uint64_t> held_input_bytes(DbConnection& connection, const ProjectId& project) {
   return connection.number(
       "SELECT (SELECT ifnull(sum(size_bytes), 0) FROM uploads WHERE project = ?1 AND "
       "(SELECT finished_at FROM tasks WHERE tasks.id = uploads.id) IS NULL) + "

@@ -9,8 +9,8 @@ namespace zkp::cluster::store::sqlite {
 std::unique_ptr<UploadStore> make_uploads(Database& database);
 
 // Fails with not_found if the upload does not exist.
-base::Result<Upload> find_upload(Connection& connection, const TaskId& id);
+base::Result<Upload> find_upload(DbConnection& connection, const TaskId& id);
 // Sums the sizes of the project's open uploads, and its unfinished tasks' uploads and large inputs.
-base::Result<std::uint64_t> held_input_bytes(Connection& connection, const ProjectId& project);
+base::Result<std::uint64_t> held_input_bytes(DbConnection& connection, const ProjectId& project);
 
 }  // namespace zkp::cluster::store::sqlite

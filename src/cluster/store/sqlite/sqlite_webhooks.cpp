@@ -5,7 +5,8 @@
 namespace zkp::cluster::store::sqlite {
 namespace {
 
-base::Status log_if_changed(Connection& connection, const char* verb, const WebhookChange& change) {
+base::Status log_if_changed(DbConnection& connection, const char* verb,
+                            const WebhookChange& change) {
   if (!connection.changed()) return {};
   return log_change(connection, {change.now, change.author, change.project,
                                  text_of_webhook_change(verb, change)});
@@ -16,7 +17,7 @@ class SqliteWebhooks final : public WebhookStore {
   explicit SqliteWebhooks(Database& database) : database_(database) {}
 
   base::Status add(const Webhook& webhook, const Author& author) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_TRY(const auto same_ids, c.number("SELECT 1 FROM webhooks WHERE id = ?", webhook.id));
       if (same_ids > 0) return {};
       ZKP_TRY(const auto others,
@@ -42,14 +43,14 @@ class SqliteWebhooks final : public WebhookStore {
   }
 
   base::Status remove(const WebhookChange& change) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_CHECK(
           c.run("DELETE FROM webhooks WHERE project = ? AND id = ?", change.project, change.id));
       return log_if_changed(c, "deleted", change);
     });
   }
   base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_CHECK(
           c.run("UPDATE webhooks SET previous_seed = iif(key_check = ?4, seed, ''), seed = ?3, "
                 "key_check = ?4, seed_made_at = ?5 WHERE project = ?1 AND id = ?2 AND seed <> ?3",
@@ -58,7 +59,7 @@ class SqliteWebhooks final : public WebhookStore {
     });
   }
   base::Status resume(const WebhookChange& change) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Status {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_CHECK(
           c.run("UPDATE webhooks SET is_disabled = 0, paused_until = 0, failures_in_a_row = 0, "
                 "holder = '', revision = revision + 1 WHERE project = ? AND id = ?",
@@ -81,7 +82,7 @@ class SqliteWebhooks final : public WebhookStore {
     return database_.all<Retry>(read_retry, kSql, id, due.now, due.horizon, due.limit);
   }
   base::Result<Outcome> update(const WebhookUpdate& update) override {
-    return database_.write([&](Connection& c, Notifications&) -> base::Result<Outcome> {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Result<Outcome> {
       const WebhookProgress& to = update.progress;
       ZKP_CHECK(c.run("UPDATE webhooks SET revision = revision + 1, (holder, " ZKP_PROGRESS_COLUMNS
                       ") = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE id = ? AND revision = ?",

@@ -12,7 +12,8 @@ base::Result<Earlier> read_earlier(const Row& row) {
   return Earlier{std::move(task), row.text(kTaskColumns), row.text(kTaskColumns + 1)};
 }
 
-base::Result<std::optional<Earlier>> find_earlier(Connection& connection, const ProjectId& project,
+base::Result<std::optional<Earlier>> find_earlier(DbConnection& connection,
+                                                  const ProjectId& project,
                                                   const std::string& idempotency_key) {
   return connection.first<Earlier>(read_earlier,
                                    "SELECT " ZKP_TASK_COLUMNS
@@ -21,8 +22,8 @@ base::Result<std::optional<Earlier>> find_earlier(Connection& connection, const 
                                    project, idempotency_key);
 }
 
-base::Status want_circuit(Connection& connection, Notifications& notifications, const CircuitId& id,
-                          base::Time now) {
+base::Status want_circuit(DbConnection& connection, Notifications& notifications,
+                          const CircuitId& id, base::Time now) {
   const CircuitName name = id.name();
   ZKP_CHECK(
       connection.run("INSERT INTO circuits (id, project, circuit_type, created_at) "
@@ -33,7 +34,7 @@ base::Status want_circuit(Connection& connection, Notifications& notifications, 
   return {};
 }
 
-base::Status insert_task(Connection& connection, const task::Task& task,
+base::Status insert_task(DbConnection& connection, const task::Task& task,
                          const Submission& submission) {
   const std::string id = task.id.to_string();
   const CircuitId& circuit = task.statement.circuit;
@@ -58,7 +59,7 @@ base::Status insert_task(Connection& connection, const task::Task& task,
 
 // Stores a task, or refuses it and changes nothing. `inputs_fit` is the result of
 // check_input_bytes() for its batch.
-base::Result<Submitted> submit_one(Connection& connection, Notifications& notifications,
+base::Result<Submitted> submit_one(DbConnection& connection, Notifications& notifications,
                                    const Submission& submission, std::size_t max_pending,
                                    const base::Status& inputs_fit) {
   if (!submission.idempotency_key.empty()) {
@@ -86,12 +87,12 @@ base::Result<Submitted> submit_one(Connection& connection, Notifications& notifi
 
 }  // namespace
 
-base::Result<Submitted> submit(Connection& connection, Notifications& notifications,
+base::Result<Submitted> submit(DbConnection& connection, Notifications& notifications,
                                const Submission& submission, std::size_t max_pending) {
   return submit_one(connection, notifications, submission, max_pending, {});
 }
 
-base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connection,
+base::Result<std::vector<base::Result<Submitted>>> submit_all(DbConnection& connection,
                                                               Notifications& notifications,
                                                               const Batch& batch,
                                                               std::size_t max_pending) {
@@ -113,7 +114,7 @@ base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connec
   return results;
 }
 
-base::Result<AdmissionState> admission_state(Connection& connection, const ProjectId& project,
+base::Result<AdmissionState> admission_state(DbConnection& connection, const ProjectId& project,
                                              const std::vector<std::string>& idempotency_keys) {
   AdmissionState found;
   ZKP_TRY(found.pending.total,
@@ -126,7 +127,7 @@ base::Result<AdmissionState> admission_state(Connection& connection, const Proje
   return found;
 }
 
-base::Result<std::uint64_t> count_pending(Connection& connection, const ProjectId& project) {
+base::Result<std::uint64_t> count_pending(DbConnection& connection, const ProjectId& project) {
   return connection.number("SELECT tasks FROM queued_counts WHERE project = ?", project);
 }
 

@@ -5,14 +5,14 @@
 // The submission of tasks in SQLite. The functions are those of TaskStore (../tasks.h).
 namespace zkp::cluster::store::sqlite {
 
-base::Result<Submitted> submit(Connection& connection, Notifications& notifications,
+base::Result<Submitted> submit(DbConnection& connection, Notifications& notifications,
                                const Submission& submission, std::size_t max_pending);
-base::Result<std::vector<base::Result<Submitted>>> submit_all(Connection& connection,
+base::Result<std::vector<base::Result<Submitted>>> submit_all(DbConnection& connection,
                                                               Notifications& notifications,
                                                               const Batch& batch,
                                                               std::size_t max_pending);
-base::Result<AdmissionState> admission_state(Connection& connection, const ProjectId& project,
+base::Result<AdmissionState> admission_state(DbConnection& connection, const ProjectId& project,
                                              const std::vector<std::string>& idempotency_keys);
-base::Result<std::uint64_t> count_pending(Connection& connection, const ProjectId& project);
+base::Result<std::uint64_t> count_pending(DbConnection& connection, const ProjectId& project);
 
 }  // namespace zkp::cluster::store::sqlite

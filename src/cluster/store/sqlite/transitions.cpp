@@ -11,7 +11,7 @@ namespace {
 using OptionalText = std::optional<std::string_view>;
 
 // Writes all columns that a transition can change. A trigger deletes an ended task's inputs.
-base::Status save_task(Connection& connection, const task::Task& task) {
+base::Status save_task(DbConnection& connection, const task::Task& task) {
   OptionalText proof, signals, failure_code, failure_message;
   std::string_view receipt;
   if (task.proof) {
@@ -34,7 +34,7 @@ base::Status save_task(Connection& connection, const task::Task& task) {
       task.key_digest, failure_code, failure_message, task.id.to_string());
 }
 
-base::Status save_attempt(Connection& connection, const TaskId& id,
+base::Status save_attempt(DbConnection& connection, const TaskId& id,
                           const task::AttemptRecord& attempt) {
   return connection.run("INSERT OR REPLACE INTO attempts (task_id, " ZKP_ATTEMPT_COLUMNS
                         ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -44,7 +44,7 @@ base::Status save_attempt(Connection& connection, const TaskId& id,
 }
 
 // The inputs of a task with an upload are only a reference, but its usage counts the upload's size.
-base::Status take_size_of_upload(Connection& connection, task::Task& task) {
+base::Status take_size_of_upload(DbConnection& connection, task::Task& task) {
   if (task.statement.inputs == statement::InputKind::signals) return {};
   ZKP_TRY(task.input_bytes,
           connection.number("SELECT ifnull((SELECT size_bytes FROM uploads WHERE id = ?), ?)",
@@ -54,7 +54,7 @@ base::Status take_size_of_upload(Connection& connection, task::Task& task) {
 
 }  // namespace
 
-base::Result<task::Task> find_task(Connection& connection, const TaskId& id) {
+base::Result<task::Task> find_task(DbConnection& connection, const TaskId& id) {
   ZKP_TRY(auto task, connection.first<task::Task>(
                          read_task, "SELECT " ZKP_TASK_COLUMNS " FROM tasks t WHERE t.id = ?",
                          id.to_string()));
@@ -62,7 +62,7 @@ base::Result<task::Task> find_task(Connection& connection, const TaskId& id) {
   return *std::move(task);
 }
 
-base::Result<std::vector<task::AttemptRecord>> attempts_of(Connection& connection,
+base::Result<std::vector<task::AttemptRecord>> attempts_of(DbConnection& connection,
                                                            const TaskId& id) {
   return connection.all<task::AttemptRecord>(read_attempt,
                                              "SELECT " ZKP_ATTEMPT_COLUMNS
@@ -70,7 +70,7 @@ base::Result<std::vector<task::AttemptRecord>> attempts_of(Connection& connectio
                                              id.to_string());
 }
 
-base::Result<Outcome> change_task(Connection& connection, Notifications& notifications,
+base::Result<Outcome> change_task(DbConnection& connection, Notifications& notifications,
                                   const TaskId& id, const Transition& transition) {
   auto found = find_task(connection, id);
   if (!found.ok() && found.error().code == base::ErrorCode::not_found) return Outcome::superseded;
@@ -103,7 +103,7 @@ base::Result<Outcome> change_task(Connection& connection, Notifications& notific
   return outcome;
 }
 
-base::Status fail_tasks(Connection& connection, Notifications& notifications,
+base::Status fail_tasks(DbConnection& connection, Notifications& notifications,
                         const std::vector<TaskId>& ids, const task::Failure& failure,
                         base::Time now) {
   const Transition fail = [&](task::TaskRecord& record) {

@@ -8,7 +8,7 @@ namespace {
 
 class SqliteUnconverted final : public Unconverted {
  public:
-  explicit SqliteUnconverted(std::unique_ptr<sqlite::Connection> connection)
+  explicit SqliteUnconverted(std::unique_ptr<sqlite::DbConnection> connection)
       : connection_(std::move(connection)) {}
 
   base::Result<std::vector<CircuitId>> circuits() override {
@@ -44,7 +44,7 @@ class SqliteUnconverted final : public Unconverted {
   }
 
  private:
-  std::unique_ptr<sqlite::Connection> connection_;
+  std::unique_ptr<sqlite::DbConnection> connection_;
 };
 
 }  // namespace
@@ -52,7 +52,7 @@ class SqliteUnconverted final : public Unconverted {
 base::Result<std::unique_ptr<Unconverted>> open_sqlite_unconverted(
     const std::filesystem::path& folder) {
   ZKP_TRY(auto connection,
-          sqlite::Connection::open(folder / kSqliteFile, sqlite::Connection::Mode::write));
+          sqlite::DbConnection::open(folder / kSqliteFile, sqlite::DbConnection::Mode::write));
   return std::unique_ptr<Unconverted>(std::make_unique<SqliteUnconverted>(std::move(connection)));
 }
 

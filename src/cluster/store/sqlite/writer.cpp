@@ -11,7 +11,7 @@ constexpr std::size_t kMaxInBatch = 512;
 
 }  // namespace
 
-Writer::Writer(std::unique_ptr<Connection> connection, OnCommit on_commit,
+Writer::Writer(std::unique_ptr<DbConnection> connection, OnCommit on_commit,
                std::chrono::milliseconds idle)
     : connection_(std::move(connection)),
       on_commit_(std::move(on_commit)),

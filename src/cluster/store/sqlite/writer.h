@@ -27,7 +27,7 @@ class Writer {
   // still contain deleted inputs.
   static constexpr std::chrono::milliseconds kIdle{500};
 
-  Writer(std::unique_ptr<Connection> connection, OnCommit on_commit,
+  Writer(std::unique_ptr<DbConnection> connection, OnCommit on_commit,
          std::chrono::milliseconds idle = kIdle);
   Writer(const Writer&) = delete;
   Writer& operator=(const Writer&) = delete;
@@ -35,7 +35,7 @@ class Writer {
   // Runs the operation in the next transaction, and waits for the commit. Fails with
   // resource_exhausted if too many operations are waiting. It is thread-safe.
   // REQUIRES: the caller is not itself an operation.
-  using Operation = std::function<base::Status(Connection&, Notifications&)>;
+  using Operation = std::function<base::Status(DbConnection&, Notifications&)>;
   base::Status run(Operation operation);
 
   [[nodiscard]] std::uint64_t commits() const { return commits_; }
@@ -55,7 +55,7 @@ class Writer {
   base::Status run_batch(std::deque<Job>& batch, Notifications& notifications);
   base::Status run_one(Job& job, Notifications& notifications);
 
-  std::unique_ptr<Connection> connection_;
+  std::unique_ptr<DbConnection> connection_;
   OnCommit on_commit_;
   const std::chrono::milliseconds idle_;
   bool log_is_empty_ = true;  // Only the writer's thread uses it.

@@ -18,7 +18,7 @@ using base::Status;
 class WriterTest : public testing::Test {
  protected:
   WriterTest() {
-    auto connection = Connection::open(file(), Connection::Mode::write).value();
+    auto connection = DbConnection::open(file(), DbConnection::Mode::write).value();
     EXPECT_TRUE(connection->execute("CREATE TABLE numbers (number INTEGER UNIQUE)").ok());
     writer_ = std::make_unique<Writer>(
         std::move(connection),
@@ -28,13 +28,13 @@ class WriterTest : public testing::Test {
 
   [[nodiscard]] std::filesystem::path file() const { return folder_.path() / "numbers.db"; }
   Status insert(int number) {
-    return writer_->run([number](Connection& connection, Notifications& notifications) {
+    return writer_->run([number](DbConnection& connection, Notifications& notifications) {
       notifications.push_back({});
       return connection.run("INSERT INTO numbers VALUES (?)", number);
     });
   }
   std::int64_t count() {
-    const auto reader = Connection::open(file(), Connection::Mode::read).value();
+    const auto reader = DbConnection::open(file(), DbConnection::Mode::read).value();
     Query query(*reader, "SELECT count(*) FROM numbers");
     EXPECT_TRUE(query.next().ok());
     return query.number(0);
@@ -50,7 +50,7 @@ TEST_F(WriterTest, CombinesWaitingOperationsIntoOneCommit) {
   std::binary_semaphore entered{0}, leave{0};
   std::jthread first([&] {
     EXPECT_TRUE(writer_
-                    ->run([&](Connection&, Notifications&) -> Status {
+                    ->run([&](DbConnection&, Notifications&) -> Status {
                       entered.release();
                       leave.acquire();
                       return {};
@@ -79,7 +79,7 @@ TEST_F(WriterTest, CombinesWaitingOperationsIntoOneCommit) {
 TEST_F(WriterTest, UndoesOnlyTheFailedOperation) {
   EXPECT_TRUE(insert(1).ok());
   const auto failed =
-      writer_->run([](Connection& connection, Notifications& notifications) -> Status {
+      writer_->run([](DbConnection& connection, Notifications& notifications) -> Status {
         notifications.push_back({});
         EXPECT_TRUE(connection.run("INSERT INTO numbers VALUES (2)").ok());
         return Error{ErrorCode::conflict, "no"};
@@ -94,7 +94,7 @@ TEST_F(WriterTest, UndoesOnlyTheFailedOperation) {
 
 TEST_F(WriterTest, AFailedTransactionFailsAllOperations) {
   const auto lost =
-      writer_->run([](Connection& connection, Notifications& notifications) -> Status {
+      writer_->run([](DbConnection& connection, Notifications& notifications) -> Status {
         notifications.push_back({});
         EXPECT_TRUE(connection.run("INSERT INTO numbers VALUES (1)").ok());
         EXPECT_TRUE(connection.execute("ROLLBACK").ok());

@@ -166,7 +166,7 @@ class StoreConformance : public testing::TestWithParam<Driver> {
 
   inline static const CircuitName kVote{statement::kDefaultProject, "vote"};
   inline static const Author kAnn{"operator ann"};
-  inline static const task::Proof kProof{R"({"pi_a":["1"]})", R"(["1","2"])", "e30.e30.c2ln"};
+  inline static const task::JsonProof kProof{R"({"pi_a":["1"]})", R"(["1","2"])", "e30.e30.c2ln"};
   inline static const task::Failure kFailure{task::FailureCode::unsatisfied, "constraint 3"};
 
   base::SeededRandom random_{1};

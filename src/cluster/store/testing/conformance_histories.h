@@ -31,7 +31,7 @@ class Choices {
 // The expected content of a store. Each step changes the model and the store, and compares them.
 class StoreModel {
  public:
-  StoreModel(Store& store, Term term, task::CircuitFiles files)
+  StoreModel(Store& store, Term term, task::FileDigests files)
       : store_(store), term_(term), files_(std::move(files)) {}
 
   void submit(Submission submission, Choices& draw) {
@@ -148,7 +148,7 @@ class StoreModel {
       if (draw.below(3) == 1) continue;
       const Attempt attempt = kind == 0 ? record.task.attempt.next() : record.task.attempt;
       const WorkerId worker{id.to_string()};
-      const task::Proof proof{id.to_string(), "[]"};
+      const task::JsonProof proof{id.to_string(), "[]"};
       claims.push_back({id, attempt, worker});
       const base::Time started_at = now - base::Duration(starts.size());
       const bool brings_start = kind == 2 && (starts.size() + attempt.value) % 2 == 1;
@@ -218,7 +218,7 @@ class StoreModel {
         break;
       }
       case 4: {
-        const task::Proof proof{"{}", "[]"};
+        const task::JsonProof proof{"{}", "[]"};
         agree(complete_one(store_, term_, id, attempt, proof, now),
               task::complete(record, attempt, proof, files_, now));
         break;
@@ -243,7 +243,7 @@ class StoreModel {
 
   Store& store_;
   const Term term_;
-  const task::CircuitFiles files_;
+  const task::FileDigests files_;
   std::map<TaskId, task::TaskRecord> tasks_;
 };
 

@@ -23,7 +23,7 @@ inline base::Result<Outcome> start_one(Store& store, Term term, const TaskId& id
 }
 
 inline base::Result<Outcome> complete_one(Store& store, Term term, const TaskId& id,
-                                          Attempt attempt, const task::Proof& proof,
+                                          Attempt attempt, const task::JsonProof& proof,
                                           base::Time now) {
   ZKP_TRY(const auto completed, store.tasks().complete_all(term, {{id, attempt, proof}}, now));
   return completed.contains(id) ? Outcome::applied : Outcome::superseded;

@@ -22,18 +22,18 @@ base::Result<io::curl::Url> parse_url(std::string_view text) {
 
 }  // namespace
 
-base::Result<Endpoint> parse_http_endpoint(std::string_view text, bool is_base) {
+base::Result<CollectorUrl> parse_http_endpoint(std::string_view text, bool is_base) {
   ZKP_TRY(io::curl::Url url, parse_url(text));
   if (is_base && !url.path.ends_with('/')) url.path += '/';
   if (is_base) url.path += "v1/traces";
-  return Endpoint{.target = url.url(), .origin = url.origin(), .has_tls = url.https};
+  return CollectorUrl{.target = url.url(), .origin = url.origin(), .has_tls = url.https};
 }
 
-base::Result<Endpoint> parse_grpc_endpoint(std::string_view text, bool is_insecure) {
+base::Result<CollectorUrl> parse_grpc_endpoint(std::string_view text, bool is_insecure) {
   if (const std::string lower = base::lower_case(text);
       lower.starts_with("http://") || lower.starts_with("https://")) {
     ZKP_TRY(const io::curl::Url url, parse_url(text));
-    return Endpoint{
+    return CollectorUrl{
         .target = "dns:///" + url.host_and_port(), .origin = url.origin(), .has_tls = url.https};
   }
   if (!std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; })) {
@@ -41,7 +41,7 @@ base::Result<Endpoint> parse_grpc_endpoint(std::string_view text, bool is_insecu
   }
   if (text.find('@') != std::string_view::npos) return misplaced_credentials();
   const std::string target(text);
-  return Endpoint{
+  return CollectorUrl{
       .target = target, .origin = target.substr(0, target.find('?')), .has_tls = !is_insecure};
 }
 

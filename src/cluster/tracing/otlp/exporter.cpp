@@ -14,7 +14,7 @@ constexpr base::Duration kMaxBackOff = std::chrono::seconds(30);
 
 }  // namespace
 
-Exporter::Exporter(const Settings& settings, std::unique_ptr<Transport> transport,
+Exporter::Exporter(const Settings& settings, std::unique_ptr<SpanTransport> transport,
                    base::Random& random, ExporterTiming timing)
     : settings_(settings),
       transport_(std::move(transport)),

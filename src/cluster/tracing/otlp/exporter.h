@@ -25,7 +25,7 @@ struct ExporterTiming {
 class Exporter {
  public:
   // REQUIRES: `settings` and `random` outlive the exporter.
-  Exporter(const Settings& settings, std::unique_ptr<Transport> transport, base::Random& random,
+  Exporter(const Settings& settings, std::unique_ptr<SpanTransport> transport, base::Random& random,
            ExporterTiming timing = {});
   ~Exporter();
 
@@ -40,7 +40,7 @@ class Exporter {
   void deliver(const std::vector<Span>& batch, const std::stop_token& stop);
 
   const Settings& settings_;
-  const std::unique_ptr<Transport> transport_;
+  const std::unique_ptr<SpanTransport> transport_;
   base::Random& random_;
   const ExporterTiming timing_;
   LossLog failed_{"Requests with spans have failed"}, dropped_{"Spans were dropped"};

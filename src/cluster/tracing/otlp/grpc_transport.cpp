@@ -56,7 +56,7 @@ const char* advice_for_code(grpc::StatusCode code, bool has_tls) {
   }
 }
 
-class GrpcTransport final : public Transport {
+class GrpcTransport final : public SpanTransport {
  public:
   explicit GrpcTransport(const Settings& settings) : settings_(settings) {}
 
@@ -124,7 +124,7 @@ class GrpcTransport final : public Transport {
 
 }  // namespace
 
-std::unique_ptr<Transport> open_grpc_transport(const Settings& settings) {
+std::unique_ptr<SpanTransport> open_grpc_transport(const Settings& settings) {
   return std::make_unique<GrpcTransport>(settings);
 }
 

@@ -39,7 +39,7 @@ const char* advice_for_status(long status) {
   return status / 100 == 3 ? "; redirects are not followed" : "";
 }
 
-class HttpTransport final : public Transport {
+class HttpTransport final : public SpanTransport {
  public:
   HttpTransport(const Settings& settings, std::unique_ptr<io::curl::Client> client)
       : settings_(settings), client_(std::move(client)) {}
@@ -108,12 +108,13 @@ class HttpTransport final : public Transport {
 
 }  // namespace
 
-base::Result<std::unique_ptr<Transport>> open_http_transport(const Settings& settings) {
+base::Result<std::unique_ptr<SpanTransport>> open_http_transport(const Settings& settings) {
   const std::string cas = settings.ca_file.empty() ? base::trusted_cas().file : settings.ca_file;
   ZKP_TRY(auto client, io::curl::Client::open({.cas = {.file = cas, .folder = ""},
                                                .certificate_file = settings.certificate_file,
                                                .key_file = settings.key_file}));
-  return std::unique_ptr<Transport>(std::make_unique<HttpTransport>(settings, std::move(client)));
+  return std::unique_ptr<SpanTransport>(
+      std::make_unique<HttpTransport>(settings, std::move(client)));
 }
 
 }  // namespace zkp::cluster::tracing::otlp

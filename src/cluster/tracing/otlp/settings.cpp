@@ -103,7 +103,7 @@ Protocol read_protocol(Variables& variables) {
   return name == "http/json" ? Protocol::http_json : Protocol::http_protobuf;
 }
 
-base::Result<Endpoint> read_endpoint(Variables& variables, Protocol protocol) {
+base::Result<CollectorUrl> read_endpoint(Variables& variables, Protocol protocol) {
   Variable variable = variables.of_exporter("ENDPOINT");
   const bool is_grpc = protocol == Protocol::grpc;
   const bool is_base = variable.name == "OTEL_EXPORTER_OTLP_ENDPOINT";

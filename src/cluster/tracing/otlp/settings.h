@@ -28,7 +28,7 @@ struct Service {
 // The defaults are those of the specification.
 struct Settings {
   Protocol protocol = Protocol::http_protobuf;
-  Endpoint endpoint;
+  CollectorUrl endpoint;
   std::map<std::string, base::SecretBytes> headers;
   // The paths of PEM files, or empty. Without a ca_file, the machine's CAs are trusted.
   std::string ca_file, certificate_file, key_file;

@@ -91,10 +91,10 @@ TEST_F(OtelSettings, AppendThePathOnlyToTheEndpointForAllSignals) {
 
 TEST_F(OtelSettings, LetTheSchemeOverrideInsecure) {
   const auto endpoint = [&](const char* given, const char* insecure) {
-    const Endpoint found = with({{kOtlp + "PROTOCOL", "GRPC"},
-                                 {kOtlp + "ENDPOINT", given},
-                                 {kOtlp + "INSECURE", insecure}})
-                               .endpoint;
+    const CollectorUrl found = with({{kOtlp + "PROTOCOL", "GRPC"},
+                                     {kOtlp + "ENDPOINT", given},
+                                     {kOtlp + "INSECURE", insecure}})
+                                   .endpoint;
     return found.target + (found.has_tls ? " TLS" : "");
   };
   EXPECT_EQ(endpoint("c:4317", ""), "c:4317 TLS");

@@ -32,12 +32,12 @@ class ScriptedCollector {
     return base::eventually([&] { return batches().size() >= requests; });
   }
   // REQUIRES: the collector outlives the transport.
-  std::unique_ptr<Transport> transport() { return std::make_unique<Link>(*this); }
+  std::unique_ptr<SpanTransport> transport() { return std::make_unique<Link>(*this); }
 
  private:
   static constexpr const char* kHangs = "hangs";
 
-  struct Link final : Transport {
+  struct Link final : SpanTransport {
     explicit Link(ScriptedCollector& owner) : collector(owner) {}
     Delivery send(std::span<const Span> spans, base::Duration /*timeout*/,
                   const std::stop_token& stop) override {

@@ -24,16 +24,16 @@ struct Delivery {
 };
 
 // Sends requests to a collector, without a proxy. Only one thread may use it at a time.
-class Transport {
+class SpanTransport {
  public:
-  virtual ~Transport() = default;
+  virtual ~SpanTransport() = default;
   // Sends one request. It returns at once after `stop`.
   virtual Delivery send(std::span<const Span> spans, base::Duration timeout,
                         const std::stop_token& stop) = 0;
 };
 
 // Neither function connects yet. REQUIRES: `settings` outlives the transport.
-base::Result<std::unique_ptr<Transport>> open_http_transport(const Settings& settings);
-std::unique_ptr<Transport> open_grpc_transport(const Settings& settings);
+base::Result<std::unique_ptr<SpanTransport>> open_http_transport(const Settings& settings);
+std::unique_ptr<SpanTransport> open_grpc_transport(const Settings& settings);
 
 }  // namespace zkp::cluster::tracing::otlp

@@ -101,7 +101,7 @@ class OtlpGrpc : public testing::Test, wire::TraceService::Service {
   }
 
   Settings settings_;
-  const std::unique_ptr<Transport> transport_ = open_grpc_transport(settings_);
+  const std::unique_ptr<SpanTransport> transport_ = open_grpc_transport(settings_);
 
  private:
   grpc::Status Export(grpc::ServerContext* context, const wire::ExportRequest* request,

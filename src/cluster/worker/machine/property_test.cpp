@@ -64,7 +64,7 @@ class RandomScenario {
         break;
       case 10:
         shell_.now += std::chrono::milliseconds(draw(2000));
-        shell_.feed(Tick{});
+        shell_.feed(TimerFired{});
         break;
       case 13:
         note("recall", ref);

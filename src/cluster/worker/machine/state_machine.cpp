@@ -18,7 +18,7 @@ constexpr base::Duration kStalledAfter = std::chrono::seconds(30);
 
 }  // namespace
 
-StateMachine::StateMachine(Options options, std::map<AttemptRef, AttemptResult> results)
+StateMachine::StateMachine(Profile options, std::map<AttemptRef, AttemptResult> results)
     : options_(std::move(options)) {
   ZKP_ASSERT(options_.slots > 0);
   for (auto& [ref, result] : results) {
@@ -136,7 +136,7 @@ void StateMachine::handle(Acknowledged& event) {
   attempts_.erase(event.ref);
 }
 
-void StateMachine::handle(DrainRequested& /*event*/) {
+void StateMachine::handle(DrainOrdered& /*event*/) {
   draining_ = true;
   send(task::WorkerDraining{options_.id});
 }
@@ -280,7 +280,7 @@ base::Duration StateMachine::time_since(Time time) const {
 }
 
 // Sends a heartbeat, which renews the lease of every attempt whose result has not been sent.
-void StateMachine::handle(Tick& /*event*/) {
+void StateMachine::handle(TimerFired& /*event*/) {
   if (now_ < next_tick()) return;
   heartbeat_at_ = now_ + heartbeat_;
   task::Heartbeat heartbeat{.worker = options_.id, .disk_delay = disk_delay()};

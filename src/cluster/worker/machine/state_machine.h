@@ -40,7 +40,7 @@ using task::WorkerId;
 using Time = std::chrono::steady_clock::time_point;
 
 struct Success {
-  task::Proof proof;
+  task::JsonProof proof;
   std::optional<task::Stages> stages = {};  // Old result files have none.
   friend bool operator==(const Success&, const Success&) = default;
 };
@@ -79,7 +79,7 @@ struct SetupRequested {  // The worker is to make the key of a built-in circuit.
 struct SetupCancelled {
   CircuitId circuit;
 };
-struct DrainRequested {};  // The event may also come from this machine's operator.
+struct DrainOrdered {};  // The event may also come from this machine's operator.
 
 // These events come from the shell.
 struct AttemptEnded {  // The machine adds the time in its queue to the stages of a success.
@@ -95,11 +95,11 @@ using task::Progress;
 struct Advanced {                 // Work has made progress that has no fraction.
   std::optional<AttemptRef> ref;  // If it is empty, the work is the running setup.
 };
-struct Tick {};  // The time that next_tick() returned has come.
+struct TimerFired {};  // The time that next_tick() returned has come.
 
 using Event = std::variant<Welcomed, Disconnected, Assigned, Cancelled, Recalled, Acknowledged,
-                           SetupRequested, SetupCancelled, DrainRequested, AttemptEnded,
-                           DiskWritten, SetupEnded, Progress, Advanced, Tick>;
+                           SetupRequested, SetupCancelled, DrainOrdered, AttemptEnded, DiskWritten,
+                           SetupEnded, Progress, Advanced, TimerFired>;
 
 // --- effects --------------------------------------------------------------------------------
 
@@ -141,7 +141,7 @@ using Effects = std::vector<Effect>;
 
 // --- the machine ----------------------------------------------------------------------------
 
-struct Options {
+struct Profile {
   WorkerId id;
   std::string version, kernels;  // `kernels` names the arithmetic backend.
   std::size_t slots = 1;         // The number of attempts that run at a time.
@@ -163,7 +163,7 @@ struct Summary {
 class StateMachine {
  public:
   // `results` are those that earlier processes left on disk. REQUIRES: options.slots > 0.
-  StateMachine(Options options, std::map<AttemptRef, AttemptResult> results);
+  StateMachine(Profile options, std::map<AttemptRef, AttemptResult> results);
 
   // REQUIRES: `now` never decreases.
   Effects on(Event event, Time now);
@@ -209,13 +209,13 @@ class StateMachine {
   void handle(Acknowledged& event);
   void handle(SetupRequested& event);
   void handle(SetupCancelled& event);
-  void handle(DrainRequested& event);
+  void handle(DrainOrdered& event);
   void handle(AttemptEnded& event);
   void handle(DiskWritten& event);
   void handle(SetupEnded& event);
   void handle(Progress& event);
   void handle(Advanced& event);
-  void handle(Tick& event);
+  void handle(TimerFired& event);
 
   Attempt* find(const AttemptRef& ref);
   [[nodiscard]] std::size_t count(Phase phase) const;
@@ -229,7 +229,7 @@ class StateMachine {
   void send(Message message) { effects_.emplace_back(Send{std::move(message)}); }
   void send_result(const AttemptRef& ref, const AttemptResult& result);
 
-  Options options_;
+  Profile options_;
   Effects effects_;
   Time now_{};
 

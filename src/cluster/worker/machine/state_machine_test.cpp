@@ -20,7 +20,7 @@ class WorkerStateTest : public testing::Test {
   WorkerStateTest() { welcome(); }
   task::Heartbeat beat_after(base::Duration time) {
     shell.now += time;
-    shell.feed(Tick{});
+    shell.feed(TimerFired{});
     return std::get<task::Heartbeat>(shell.sent.back());
   }
   void welcome() { shell.feed(Welcomed{{1}, milliseconds(100)}); }
@@ -201,10 +201,10 @@ TEST_F(WorkerStateTest, AHeartbeatListsWhatTheLeaderWaitsFor) {
   shell.effects();
 
   shell.now += milliseconds(99);
-  shell.feed(Tick{});
+  shell.feed(TimerFired{});
   EXPECT_EQ(shell.effects(), "");
   shell.now += milliseconds(1);
-  shell.feed(Tick{});
+  shell.feed(TimerFired{});
   EXPECT_EQ(shell.effects(), "send heartbeat t2#1 t3#1 test/1");
   EXPECT_EQ(std::get<task::Heartbeat>(shell.sent.back()).progress.at(0).fraction, 0.5);
   EXPECT_EQ(shell.machine.next_tick(), shell.now + milliseconds(100));
@@ -240,7 +240,7 @@ TEST_F(WorkerStateTest, ACancelledSetupSendsNoResult) {
 
 TEST_F(WorkerStateTest, ADrainingWorkerTellsEachLeaderSo) {
   EXPECT_FALSE(shell.machine.hello({}).draining);
-  shell.feed(DrainRequested{});
+  shell.feed(DrainOrdered{});
   EXPECT_EQ(shell.effects(), "send draining");
   EXPECT_TRUE(shell.machine.hello({}).draining);
 }

@@ -57,7 +57,7 @@ struct DescribeEffect {
 // A worker without threads, for tests: a state machine, and a shell that records its effects. The
 // test decides when a slot, the disk or a setup makes progress.
 struct TestShell {
-  Options options{.id = {"w1"}};
+  Profile options{.id = {"w1"}};
   StateMachine machine{options, {}};
   Time now{};
 

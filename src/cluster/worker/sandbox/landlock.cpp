@@ -54,7 +54,7 @@ void allow_port(int ruleset, std::uint64_t allowed, std::uint16_t port) {
 
 }  // namespace
 
-Restrictions restrict_access(const Access& access) {
+Restrictions restrict_access(const AllowedPaths& access) {
   const long version =
       ::syscall(SYS_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION);
   if (version < 1) return {};

@@ -7,7 +7,7 @@
 // Restricts access to files and TCP ports with Landlock, a security module of Linux.
 namespace zkp::cluster::worker {
 
-struct Access {
+struct AllowedPaths {
   std::filesystem::path writable;               // The path must be a folder.
   std::vector<std::filesystem::path> readable;  // The paths may be files or folders.
   std::vector<std::uint16_t> connect_ports;
@@ -22,6 +22,6 @@ struct Restrictions {
 
 // Limits this thread, and the threads that it starts, to the given access and to listening on a
 // port that the kernel chooses. Open descriptors stay usable. REQUIRES: no_new_privs is set.
-Restrictions restrict_access(const Access& access);
+Restrictions restrict_access(const AllowedPaths& access);
 
 }  // namespace zkp::cluster::worker

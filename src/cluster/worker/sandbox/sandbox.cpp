@@ -25,16 +25,16 @@ namespace {
 using base::ErrorCode;
 using std::filesystem::path;
 
-struct Endpoint {
+struct PeerPort {
   std::uint16_t port = 0;
   bool has_name = false;  // The host is a name, not an IP address.
 };
 
-base::Result<Endpoint> read_endpoint(const std::string& address) {
+base::Result<PeerPort> read_endpoint(const std::string& address) {
   const std::size_t colon = std::min(address.rfind(':'), address.size());
   std::string host = address.substr(0, colon);
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-  Endpoint endpoint;
+  PeerPort endpoint;
   const char* const end = address.data() + address.size();
   const char* const digits = std::min(address.data() + colon + 1, end);
   const auto [stopped, fault] = std::from_chars(digits, end, endpoint.port);
@@ -119,13 +119,13 @@ std::vector<path> files_for_names() {
 
 base::Status enter_sandbox(const Needs& needs) {
   ZKP_CHECK(check_threads());
-  ZKP_TRY(const Endpoint listen, read_endpoint(needs.listen));
+  ZKP_TRY(const PeerPort listen, read_endpoint(needs.listen));
   bool has_names = listen.has_name;
-  Access access{.writable = needs.folder, .readable = {}, .listen_port = listen.port};
+  AllowedPaths access{.writable = needs.folder, .readable = {}, .listen_port = listen.port};
   std::ranges::copy(kReadByLibraries, std::back_inserter(access.readable));
   std::ranges::copy(needs.readable, std::back_inserter(access.readable));
   for (const std::string& peer : needs.peers) {
-    ZKP_TRY(const Endpoint endpoint, read_endpoint(peer));
+    ZKP_TRY(const PeerPort endpoint, read_endpoint(peer));
     access.connect_ports.push_back(endpoint.port);
     has_names |= endpoint.has_name;
   }

@@ -67,13 +67,14 @@ constexpr std::uint64_t multiply_add(std::uint64_t sum, std::uint64_t a, std::ui
 
 // The product of an integer and one limb.
 template <std::size_t N>
-struct Row {
+struct LimbProduct {
   Limbs<N> limb;
   std::uint64_t top;
 };
 template <std::size_t N>
-[[gnu::always_inline]] constexpr Row<N> multiply_by_limb(const Limbs<N>& a, std::uint64_t factor) {
-  Row<N> row{};
+[[gnu::always_inline]] constexpr LimbProduct<N> multiply_by_limb(const Limbs<N>& a,
+                                                                 std::uint64_t factor) {
+  LimbProduct<N> row{};
   std::uint64_t carry = 0;
   std::uint64_t high = 0;
   for (std::size_t i = 0; i < N; ++i) {

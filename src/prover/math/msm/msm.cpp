@@ -72,13 +72,13 @@ JacobianPoint<Params> straus(const Bases<Params>& points, std::span<const Uint25
 // 2012, section 4), or with those of eisenstein_digits.h. Points are read in the order of the buckets, once per window, so they are
 // copied to a chunk that fits into the L3 cache. Groups of buckets are the unit of parallel work.
 template <class Params>
-class Msm {
+class Pippenger {
  public:
   using Affine = AffinePoint<Params>;
   using Point = JacobianPoint<Params>;
 
-  Msm(const Bases<Params>& points, std::span<const Uint256> scalars, MsmBuffers& buffers,
-      const MsmOptions& options)
+  Pippenger(const Bases<Params>& points, std::span<const Uint256> scalars, MsmBuffers& buffers,
+            const MsmOptions& options)
       : points_(points),
         scalars_(
             scalars,
@@ -256,10 +256,10 @@ base::Result<JacobianPoint<Params>> run_msm(const Bases<Params>& points,
   if (options.stop.stop_requested()) return Error{ErrorCode::cancelled, "msm: cancelled"};
   if (points.size() < kFewPoints) return straus<Params>(points, scalars);
   if (options.buffers != nullptr) {
-    return Msm<Params>(points, scalars, *options.buffers, options).run();
+    return Pippenger<Params>(points, scalars, *options.buffers, options).run();
   }
   MsmBuffers buffers(kernels);
-  return Msm<Params>(points, scalars, buffers, options).run();
+  return Pippenger<Params>(points, scalars, buffers, options).run();
 }
 
 }  // namespace

@@ -9,7 +9,7 @@
 namespace zkp::prover::math::parallel {
 
 #if defined(ZKP_THREAD_POOL)
-struct ThreadSlots::Slots : pool::PerThread<std::shared_ptr<void>> {};
+struct ThreadSlots::Slots : pool::ThreadValues<std::shared_ptr<void>> {};
 #else
 // This container works with any threads, so also with those of the pool.
 struct ThreadSlots::Slots : tbb::enumerable_thread_specific<std::shared_ptr<void>> {};

@@ -18,28 +18,28 @@ namespace {
 struct Loop;
 
 // The loop that the calling thread is working on, and the thread limit for nested loops.
-struct Context {
+struct ThreadContext {
   const Loop* loop = nullptr;
   std::size_t threads = size();  // Only threads with a lower number may help.
 };
-thread_local Context context;
+thread_local ThreadContext context;
 thread_local std::size_t thread_number = 0;
 
 class ScopedContext {
  public:
-  explicit ScopedContext(Context inner) : outer_(std::exchange(context, inner)) {}
+  explicit ScopedContext(ThreadContext inner) : outer_(std::exchange(context, inner)) {}
   ~ScopedContext() { context = outer_; }
   ScopedContext(const ScopedContext&) = delete;
   ScopedContext& operator=(const ScopedContext&) = delete;
 
  private:
-  Context outer_;
+  ThreadContext outer_;
 };
 
 struct Loop {
   const std::function<void(std::size_t)>& task;
   const std::size_t count;
-  const Context outer = context;
+  const ThreadContext outer = context;
   std::atomic<std::uint64_t> next = 0;
   std::atomic<bool> has_failed = false;
   std::exception_ptr failure = nullptr;
@@ -67,7 +67,7 @@ struct Loop {
   }
 };
 
-class Pool {
+class ThreadPool {
  public:
   void run(Loop& loop) {
     std::unique_lock lock(mutex_);
@@ -84,7 +84,7 @@ class Pool {
  private:
   void start_threads(std::size_t count) {
     try {
-      for (; threads_ < count; ++threads_) std::thread(&Pool::serve, this, threads_).detach();
+      for (; threads_ < count; ++threads_) std::thread(&ThreadPool::serve, this, threads_).detach();
     } catch (const std::system_error&) {  // NOLINT(bugprone-empty-catch): fewer threads do the work
     }
   }
@@ -122,7 +122,7 @@ class Pool {
 constinit union Lasting {
   constexpr Lasting() : pools() {}
   ~Lasting() {}
-  base::PerProcess<Pool> pools;
+  base::PerProcess<ThreadPool> pools;
 } lasting;
 
 }  // namespace

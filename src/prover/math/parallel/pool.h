@@ -6,7 +6,7 @@
 
 // This thread pool runs the parallel loops where oneTBB cannot (see runtime.h). With one core,
 // it starts no threads. All threads outside the pool have the number 0, so no two of them may use
-// the same PerThread.
+// the same ThreadValues.
 namespace zkp::prover::math::parallel::pool {
 
 // Calls task(i) for each i < count, starting with 0. Tasks may run nested loops, and a thread that
@@ -25,7 +25,7 @@ std::size_t this_thread();
 std::size_t size();  // Returns the number of usable cores, which limits the threads.
 
 template <class T>
-class PerThread {
+class ThreadValues {
  public:
   T& local() { return values_[this_thread()]; }
 

@@ -25,7 +25,7 @@ TEST(Pool, RunsEachTaskOfNestedLoopsOnce) {
 }
 
 TEST(Pool, HasAThreadAndAValueForEachCore) {
-  PerThread<int> values;
+  ThreadValues<int> values;
   std::vector<const int*> seen(size());
   std::latch all_have_begun(static_cast<std::ptrdiff_t>(size()));
   run_loop(size(), [&](std::size_t i) {

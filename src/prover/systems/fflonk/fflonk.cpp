@@ -13,18 +13,18 @@ using plonkish::KeyMember;
 
 // Keys store roots of unity for verifiers that interpolate; ours needs only w. snarkjs has chosen
 // this particular cube root of 1.
-Fr root_of_order_3(const Table& /*table*/) { return math::kLambda.squared(); }
+Fr root_of_order_3(const GateTable& /*table*/) { return math::kLambda.squared(); }
 // Returns the cube root whose order is a power of two: 3 times the exponent is 1 modulo that order.
-Fr cube_root_of_w(const Table& table) {
+Fr cube_root_of_w(const GateTable& table) {
   static_assert(math::Domain::kMaxLog % 2 == 0);
   return table.root().power(((std::uint64_t{2} << math::Domain::kMaxLog) + 1) / 3);
 }
 
 constexpr KeyMember kKeyMembers[] = {
-    {"w", KeyMember::Kind::root_in_json_only, [](const Table& table) { return table.root(); }},
+    {"w", KeyMember::Kind::root_in_json_only, [](const GateTable& table) { return table.root(); }},
     {"w3", KeyMember::Kind::root, root_of_order_3},
-    {"w4", KeyMember::Kind::root, [](const Table&) { return math::root_of_order(2); }},
-    {"w8", KeyMember::Kind::root, [](const Table&) { return math::root_of_order(3); }},
+    {"w4", KeyMember::Kind::root, [](const GateTable&) { return math::root_of_order(2); }},
+    {"w8", KeyMember::Kind::root, [](const GateTable&) { return math::root_of_order(3); }},
     {"wr", KeyMember::Kind::root, cube_root_of_w},
     {"X_2", KeyMember::Kind::tau},
     {"C0"}};
@@ -72,8 +72,8 @@ class Fflonk final : public plonkish::System {
   }
 
  private:
-  base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
-                              const Proof& proof) const override {
+  base::Status check_equation(const VerifierKey& key, std::span<const Fr> public_signals,
+                              const ProofParts& proof) const override {
     return fflonk::check_equation(key, public_signals, proof);
   }
 

@@ -104,12 +104,12 @@ class BothSystems : public testing::TestWithParam<const plonkish::System*> {
     ZKP_CHECK(system.setup(constraints, ptau, job, base::append_to(file)));
     return file;
   }
-  base::Status verify(const std::string& key, const statement::Proof& proof) {
+  base::Status verify(const std::string& key, const statement::JsonProof& proof) {
     ZKP_TRY(const auto verifier, system.verifier(key, {job.kernels, random}));
     ZKP_CHECK(verifier->verify(proof));
     return {};
   }
-  base::Result<statement::Proof> prove(const Bytes& file, const circom::Witness& values) {
+  base::Result<statement::JsonProof> prove(const Bytes& file, const circom::Witness& values) {
     ZKP_TRY(const auto key, system.load_key(file));
     return key->prove(values, job);
   }
@@ -121,8 +121,8 @@ class BothSystems : public testing::TestWithParam<const plonkish::System*> {
   const Bytes zkey = test_file("product_" + name + ".zkey"), r1cs = test_file("product.r1cs");
   const circom::Witness witness = circom::read_wtns(test_file("product.wtns")).value();
   const std::string verification_key = test_text(name + "_verification_key.json");
-  const statement::Proof snarkjs_proof{.proof_json = test_text(name + "_proof.json"),
-                                       .public_signals_json = test_text("public.json")};
+  const statement::JsonProof snarkjs_proof{.proof_json = test_text(name + "_proof.json"),
+                                           .public_signals_json = test_text("public.json")};
 };
 
 INSTANTIATE_TEST_SUITE_P(, BothSystems, testing::Values(&plonk::proof_system(), &proof_system()),
@@ -197,13 +197,13 @@ TEST_P(BothSystems, TwoProofsHaveNoCommitmentInCommon) {
   const auto read = [&] {
     return plonkish::read_proof_json(prove(zkey, witness)->proof_json, system.dialect()).value();
   };
-  const plonkish::Proof first = read(), second = read();
+  const plonkish::ProofParts first = read(), second = read();
   for (const auto& point : first.commitments)
     EXPECT_EQ(std::ranges::count(second.commitments, point), 0);
 }
 
 TEST_P(BothSystems, RejectsEachChangedElement) {
-  const plonkish::Proof proof =
+  const plonkish::ProofParts proof =
       plonkish::read_proof_json(snarkjs_proof.proof_json, system.dialect()).value();
   const auto key = plonkish::read_verification_key_json(verification_key, system.dialect()).value();
   const std::vector signals = {math::Fr::from_u64(178)};
@@ -212,13 +212,13 @@ TEST_P(BothSystems, RejectsEachChangedElement) {
     const math::G1Affine& point = proof.commitments[i];
     for (const math::G1Affine& other :
          {-point, math::G1Affine::infinity(), math::G1Affine{point.x, point.x}}) {
-      plonkish::Proof changed = proof;
+      plonkish::ProofParts changed = proof;
       changed.commitments[i] = other;
       EXPECT_FALSE(system.verify(key, signals, changed).ok()) << i;
     }
   }
   for (std::size_t i = 0; i < proof.values.size(); ++i) {
-    plonkish::Proof changed = proof;
+    plonkish::ProofParts changed = proof;
     changed.values[i] += math::Fr::one();
     EXPECT_FALSE(system.verify(key, signals, changed).ok()) << i;
   }
@@ -255,7 +255,7 @@ TEST_P(BothSystems, SaysWhatIsWrongWithATextFile) {
               HasSubstr("got a proof"));
 
   const std::string pointer = system.dialect().value_pointers[0];
-  statement::Proof unreduced = snarkjs_proof;
+  statement::JsonProof unreduced = snarkjs_proof;
   unreduced.proof_json = with(snarkjs_proof.proof_json, pointer, "0x" + std::string(64, 'f'));
   EXPECT_EQ(verify(verification_key, unreduced).error().details.at(0).pointer, "/proof" + pointer);
 }
@@ -309,7 +309,8 @@ TEST_P(BothSystems, ChecksThePowersOfTau) {
   std::swap_ranges(first, first + sizeof(math::G1Affine), first + sizeof(math::G1Affine));
   EXPECT_THAT(message_of(set_up(constraints, swapped)), HasSubstr("powers of one tau"));
 
-  const Bytes revealing = set_up(constraints, known_powers(plonkish::Table{}.root(), 6)).value();
+  const Bytes revealing =
+      set_up(constraints, known_powers(plonkish::GateTable{}.root(), 6)).value();
   EXPECT_THAT(message_of(prove(revealing, witness)), HasSubstr("would not hide the witness"));
 }
 
@@ -335,9 +336,9 @@ TEST_P(BothSystems, RefusesATauWhosePowerIsARow) {
   const auto constraints = circom::read_r1cs(r1cs).value();
   const math::Fr cube_root =
       math::Fr::from_decimal("4407920970296243842393367215006156084916469457145843978461").value();
-  const math::Fr row = plonkish::Table{}.root();
+  const math::Fr row = plonkish::GateTable{}.root();
   for (const math::Fr& tau :
-       {plonkish::Table{.domain_log2 = plonkish::Table{}.domain_log2 + 2}.root(),
+       {plonkish::GateTable{.domain_log2 = plonkish::GateTable{}.domain_log2 + 2}.root(),
         row * cube_root}) {
     const Bytes key = set_up(constraints, known_powers(tau, 6)).value();
     EXPECT_THAT(message_of(prove(key, witness)),
@@ -353,11 +354,11 @@ TEST_P(BothSystems, RefusesInfinityUnlessTauIsOne) {
           .value();
   const auto signals = circom::read_public_json(test_text("public.json")).value();
   for (std::size_t i = 0; i < dialect.commitment_pointers.size(); ++i) {
-    plonkish::Proof proof =
+    plonkish::ProofParts proof =
         plonkish::read_proof_json(test_text(name + "_proof.json"), dialect).value();
     proof.commitments[i] = math::G1Affine::infinity();
     EXPECT_THAT(message_of(system.verify(key, signals, proof)), HasSubstr("is infinity"));
-    plonkish::VerifyingKey for_tests = key;
+    plonkish::VerifierKey for_tests = key;
     for_tests.tau = math::g2_generator();
     EXPECT_THAT(message_of(system.verify(for_tests, signals, proof)), HasSubstr("equation"));
   }

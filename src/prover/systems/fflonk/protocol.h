@@ -19,9 +19,9 @@ namespace zkp::prover::systems::fflonk::inline ZKP_CURVE {
 using math::Fr;
 using math::G1Affine;
 using plonkish::Fixed;
-using plonkish::Proof;
-using plonkish::Table;
-using plonkish::VerifyingKey;
+using plonkish::GateTable;
+using plonkish::ProofParts;
+using plonkish::VerifierKey;
 using enum plonkish::Fixed;
 
 inline constexpr std::size_t kBlindingRows = 2;  // This many last rows hold random values.
@@ -44,31 +44,33 @@ enum Value : std::uint8_t {
 };
 
 // The Fiat-Shamir challenges. Each method derives one round's challenges from the proof so far.
-struct Challenges {
+struct FflonkChallenges {
   plonkish::Copies copies;
   Fr seed, xi, next_xi, alpha, y;
 
-  void after_c1(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
-  void after_c2(const Table& table, const Proof& proof);
-  void after_values(const Proof& proof);
-  void after_w1(const Proof& proof);
+  void after_c1(const VerifierKey& key, std::span<const Fr> public_signals,
+                const ProofParts& proof);
+  void after_c2(const GateTable& table, const ProofParts& proof);
+  void after_values(const ProofParts& proof);
+  void after_w1(const ProofParts& proof);
 
   // Returns Z0(y), Z1(y) and Z2(y).
   [[nodiscard]] std::array<Fr, 3> divisors_at_y() const;
 };
 
 // The factors for which C0 + c1 C1 + c2 C2 + f F has the value R0(y) + c1 R1(y) + c2 R2(y) at y.
-struct Opening {
+struct OpeningFactors {
   Fr c1, c2, f;
 };
-Opening opening_at_y(const Challenges& challenges);
+OpeningFactors opening_at_y(const FflonkChallenges& challenges);
 
 // Returns the hint, a proof's last value. It is an inverse, which a contract then need not compute.
-Fr hint_of(const Table& table, const plonkish::TableAt& at_xi, const Challenges& challenges);
+Fr hint_of(const GateTable& table, const plonkish::TableAt& at_xi,
+           const FflonkChallenges& challenges);
 
 std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
                                          const Job& job);
-base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
-                            const Proof& proof);
+base::Status check_equation(const VerifierKey& key, std::span<const Fr> public_signals,
+                            const ProofParts& proof);
 
 }  // namespace zkp::prover::systems::fflonk::inline ZKP_CURVE

@@ -25,9 +25,9 @@ plonkish::Assignment blinded(plonkish::Assignment assignment, base::Random& rand
   return assignment;
 }
 
-class Rounds final : public plonkish::Rounds {
+class FflonkRounds final : public plonkish::Rounds {
  public:
-  Rounds(const plonkish::Key& key, plonkish::Assignment assignment, const Job& job)
+  FflonkRounds(const plonkish::Key& key, plonkish::Assignment assignment, const Job& job)
       : key_(key),
         kernels_(job.kernels),
         public_signals_(assignment.public_signals),
@@ -35,10 +35,10 @@ class Rounds final : public plonkish::Rounds {
 
   [[nodiscard]] std::size_t committed_count() const override { return kCommittedPerRow * n(); }
 
-  base::Result<std::optional<Proof>> run(std::size_t step,
-                                         plonkish::Committer& committer) override {
+  base::Result<std::optional<ProofParts>> run(std::size_t step,
+                                              plonkish::Committer& committer) override {
     auto& sent = proof_.commitments;
-    const Table& table = key_.table();
+    const GateTable& table = key_.table();
     switch (step) {
       case 1:
         // Round 1 commits to C1: the wire polynomials, and the quotient of the gates.
@@ -125,7 +125,7 @@ class Rounds final : public plonkish::Rounds {
   }
 
   [[nodiscard]] Polynomial opening(Polynomial f) const {
-    const Opening factors = opening_at_y(challenges_);
+    const OpeningFactors factors = opening_at_y(challenges_);
     scale(f, factors.f, kernels_);
     add_multiple(f, c0(), Fr::one(), kernels_);
     add_multiple(f, c1(), factors.c1, kernels_);
@@ -139,15 +139,15 @@ class Rounds final : public plonkish::Rounds {
   std::optional<plonkish::Arguments> arguments_;  // It is freed after the last quotient.
   plonkish::Columns<Polynomial> wires_;
   Polynomial t0_, z_, t1_, t2_, f_;
-  Challenges challenges_;
-  Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), std::vector<Fr>(kValueCount)};
+  FflonkChallenges challenges_;
+  ProofParts proof_ = {std::vector<G1Affine>(kCommitmentCount), std::vector<Fr>(kValueCount)};
 };
 
 }  // namespace
 
 std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
                                          const Job& job) {
-  return std::make_unique<Rounds>(key, std::move(assignment), job);
+  return std::make_unique<FflonkRounds>(key, std::move(assignment), job);
 }
 
 }  // namespace zkp::prover::systems::fflonk::inline ZKP_CURVE

@@ -16,8 +16,8 @@ Fr horner(const std::array<Fr, Count>& coefficients, const Fr& x) {
 
 // Returns R0(y), R1(y) and R2(y). The proof omits the quotients' values at xi, so they are derived
 // from the identities.
-std::array<Fr, 3> remainders_at_y(const Table& table, const plonkish::TableAt& at,
-                                  std::span<const Fr> values, const Challenges& challenges) {
+std::array<Fr, 3> remainders_at_y(const GateTable& table, const plonkish::TableAt& at,
+                                  std::span<const Fr> values, const FflonkChallenges& challenges) {
   const auto& [copies, seed, xi, next_xi, alpha, y] = challenges;
   const auto fixed = [&](Fixed polynomial) { return values[polynomial]; };
   const plonkish::Columns<Fr> wires = {values[kAtA], values[kAtB], values[kAtC]};
@@ -41,10 +41,10 @@ std::array<Fr, 3> remainders_at_y(const Table& table, const plonkish::TableAt& a
 }  // namespace
 
 // snarkjs ignores the hint outside of contracts. This verifier accepts only what a contract would.
-base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
-                            const Proof& proof) {
+base::Status check_equation(const VerifierKey& key, std::span<const Fr> public_signals,
+                            const ProofParts& proof) {
   const auto& sent = proof.commitments;
-  Challenges challenges;
+  FflonkChallenges challenges;
   challenges.after_c1(key, public_signals, proof);
   challenges.after_c2(key.table, proof);
   challenges.after_values(proof);
@@ -55,12 +55,12 @@ base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_
 
   const auto [r0, r1, r2] = remainders_at_y(key.table, at, proof.values, challenges);
   const auto [c1, c2, f] = opening_at_y(challenges);
-  const plonkish::Multiple product[] = {{key.commitments[0], Fr::one()},
-                                        {sent[kC1], c1},
-                                        {sent[kC2], c2},
-                                        {sent[kW1], f},
-                                        {math::g1_generator(), -(r0 + c1 * r1 + c2 * r2)},
-                                        {sent[kW2], challenges.y}};
+  const plonkish::ScaledPoint product[] = {{key.commitments[0], Fr::one()},
+                                           {sent[kC1], c1},
+                                           {sent[kC2], c2},
+                                           {sent[kW1], f},
+                                           {math::g1_generator(), -(r0 + c1 * r1 + c2 * r2)},
+                                           {sent[kW2], challenges.y}};
   if (!plonkish::is_tau_times(sent[kW2], sum_of(product), key.tau))
     return plonkish::wrong_equation();
   if (proof.values[kHint] == hint) return {};

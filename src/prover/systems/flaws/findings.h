@@ -13,7 +13,7 @@ namespace zkp::prover::systems::inline ZKP_CURVE {
 // many places, so this keeps only the first reason why the secrets of a phase are known.
 class Findings {
  public:
-  explicit Findings(const Evidence& evidence)
+  explicit Findings(const KeyEvidence& evidence)
       : is_thorough_(evidence.is_thorough),
         is_for_verdict_(evidence.is_for_verdict),
         hash_beacon_(evidence.hash_beacon) {}

@@ -8,7 +8,7 @@
 //   linear_check
 //   the baseline     its values, and its constants. Without a baseline, both arrays are empty.
 //   the sums          a, b, c and without_baseline
-// A sum begins with an array that has a Shape for each of its Columns. Their numbers and points
+// A sum begins with an array that has a TableShape for each of its Columns. Their numbers and points
 // follow. Version 1 of the cache has a head of two numbers, no baseline, and other sums.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
@@ -16,7 +16,7 @@ namespace {
 template <class Point>
 using Sum = PreparedKey::Sum<Point>;
 
-struct Shape {
+struct TableShape {
   std::uint32_t row_bits, is_rarely_used;
 };
 constexpr std::size_t kMaxShapes = 3;
@@ -27,7 +27,7 @@ base::Error malformed_preparation() {
 
 template <class Point>
 void write_sum(NewPreparedKey::Sum<Point> sum, base::ArrayWriter& out) {
-  std::vector<Shape> shapes;
+  std::vector<TableShape> shapes;
   for (const auto& columns : sum) {
     shapes.push_back({static_cast<std::uint32_t>(columns.row_bits), columns.is_rarely_used});
   }
@@ -41,7 +41,7 @@ void write_sum(NewPreparedKey::Sum<Point> sum, base::ArrayWriter& out) {
 // The numbers are copied, because a mapped file can change after they were checked.
 template <class Point>
 base::Result<Sum<Point>> read_sum(base::ArrayReader& in) {
-  const auto shapes = in.copy<Shape>();
+  const auto shapes = in.copy<TableShape>();
   if (shapes.size() > kMaxShapes) return malformed_preparation();
   Sum<Point> sum;
   for (const auto [row_bits, is_rarely_used] : shapes) {

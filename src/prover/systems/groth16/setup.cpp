@@ -22,9 +22,9 @@ Fr random_nonzero(base::Random& random) {
 }
 
 // Multiplies the generators, and reports the progress.
-class Multiplier {
+class GeneratorMultiplier {
  public:
-  Multiplier(const Job& options, double total_work)
+  GeneratorMultiplier(const Job& options, double total_work)
       : options_(options), meter_(options.progress, total_work) {}
 
   base::Result<std::vector<G1Affine>> g1(std::span<const Fr> scalars, const char* stage) {
@@ -78,8 +78,8 @@ base::Result<ProvingKey> setup_with_trapdoor(const circom::ConstraintSystem& sys
   set_constants(trapdoor.reveal(), key);
 
   const auto wires = static_cast<double>(key.wire_count);
-  Multiplier multiplier(options,
-                        (3 + kG2SetupWork) * wires + static_cast<double>(key.domain_size()));
+  GeneratorMultiplier multiplier(
+      options, (3 + kG2SetupWork) * wires + static_cast<double>(key.domain_size()));
   const std::size_t first_private = key.public_count + 1;
   const std::span<const Fr> c = scalars.c.reveal();
   ZKP_TRY(key.a, multiplier.g1(scalars.a.reveal(), "points of A"));

@@ -18,7 +18,7 @@ constexpr KeyMember kKeyMembers[] = {
     {"S2"},
     {"S3"},
     {"X_2", KeyMember::Kind::tau},
-    {"w", KeyMember::Kind::root_in_json_only, [](const Table& table) { return table.root(); }}};
+    {"w", KeyMember::Kind::root_in_json_only, [](const GateTable& table) { return table.root(); }}};
 constexpr const char* kCommitments[] = {"/A",  "/B",  "/C",   "/Z",   "/T1",
                                         "/T2", "/T3", "/Wxi", "/Wxiw"};
 constexpr const char* kValues[] = {"/eval_a",  "/eval_b",  "/eval_c",
@@ -58,8 +58,8 @@ class Plonk final : public plonkish::System {
   }
 
  private:
-  base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
-                              const Proof& proof) const override {
+  base::Status check_equation(const VerifierKey& key, std::span<const Fr> public_signals,
+                              const ProofParts& proof) const override {
     return plonk::is_valid(key, public_signals, proof) ? base::Status()
                                                        : plonkish::wrong_equation();
   }

@@ -6,27 +6,29 @@ namespace zkp::prover::systems::plonk::inline ZKP_CURVE {
 
 using plonkish::challenge;
 
-void Challenges::after_wires(const VerifyingKey& key, std::span<const Fr> public_signals,
-                             const Proof& proof) {
+void PlonkChallenges::after_wires(const VerifierKey& key, std::span<const Fr> public_signals,
+                                  const ProofParts& proof) {
   const auto& sent = proof.commitments;
   copies.beta = challenge(std::span(key.commitments), public_signals, sent[kA], sent[kB], sent[kC]);
   copies.gamma = challenge(copies.beta);
 }
 
-void Challenges::after_grand_product(const Proof& proof) {
+void PlonkChallenges::after_grand_product(const ProofParts& proof) {
   alpha = challenge(copies.beta, copies.gamma, proof.commitments[kZ]);
 }
 
-void Challenges::after_quotient(const Proof& proof) {
+void PlonkChallenges::after_quotient(const ProofParts& proof) {
   xi = challenge(alpha, proof.commitments[kT1], proof.commitments[kT2], proof.commitments[kT3]);
 }
 
-void Challenges::after_values(const Proof& proof) { v = challenge(xi, std::span(proof.values)); }
+void PlonkChallenges::after_values(const ProofParts& proof) {
+  v = challenge(xi, std::span(proof.values));
+}
 
 // The identity is gates + alpha (z own - z(w X) permuted) + alpha^2 L_0 (z - 1) - (X^n - 1) t = 0.
 // Substituting the values of the proof makes it linear in the remaining polynomials.
-Opening opening_at_xi(const Table& table, std::span<const Fr> public_signals, const Proof& proof,
-                      const Challenges& challenges) {
+OpenedPolynomial opening_at_xi(const GateTable& table, std::span<const Fr> public_signals,
+                               const ProofParts& proof, const PlonkChallenges& challenges) {
   const auto& [copies, alpha, xi, v] = challenges;
   const auto& values = proof.values;
   const Fr &a = values[kAtA], &b = values[kAtB], &c = values[kAtC];
@@ -35,7 +37,7 @@ Opening opening_at_xi(const Table& table, std::span<const Fr> public_signals, co
   const Fr start = alpha.squared() * at.first_lagrange;
   const Fr without_s3 = alpha * values[kNextZ] * (a + copies.beta * values[kAtS1] + copies.gamma) *
                         (b + copies.beta * values[kAtS2] + copies.gamma);
-  Opening opening{};
+  OpenedPolynomial opening{};
   auto& [fixed, committed, value] = opening;
   fixed[kQl] = a;
   fixed[kQr] = b;

@@ -11,9 +11,9 @@ namespace zkp::prover::systems::plonk::inline ZKP_CURVE {
 using math::Fr;
 using math::G1Affine;
 using plonkish::Fixed;
-using plonkish::Proof;
-using plonkish::Table;
-using plonkish::VerifyingKey;
+using plonkish::GateTable;
+using plonkish::ProofParts;
+using plonkish::VerifierKey;
 using enum plonkish::Fixed;
 
 // A verification key lists its commitments in this order.
@@ -26,29 +26,30 @@ enum Commitment : std::uint8_t { kA, kB, kC, kZ, kT1, kT2, kT3, kWxi, kWxiw, kCo
 enum Value : std::uint8_t { kAtA, kAtB, kAtC, kAtS1, kAtS2, kNextZ, kValueCount };
 
 // The Fiat-Shamir challenges. Each method derives one round's challenges from the proof so far.
-struct Challenges {
+struct PlonkChallenges {
   plonkish::Copies copies;
   Fr alpha, xi, v;
 
-  void after_wires(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
-  void after_grand_product(const Proof& proof);
-  void after_quotient(const Proof& proof);
-  void after_values(const Proof& proof);
+  void after_wires(const VerifierKey& key, std::span<const Fr> public_signals,
+                   const ProofParts& proof);
+  void after_grand_product(const ProofParts& proof);
+  void after_quotient(const ProofParts& proof);
+  void after_values(const ProofParts& proof);
 };
 
 // Describes the single polynomial that is opened at xi: the linearised identity, plus v, v^2 ...
 // times the polynomials whose values are in the proof. The arrays hold the factor of each
 // polynomial. The prover applies the factors to polynomials, and the verifier to commitments.
-struct Opening {
+struct OpenedPolynomial {
   std::array<Fr, plonkish::kFixedCount> fixed;
   std::array<Fr, kWxi> committed;
   Fr value;  // The value that this polynomial must have at xi.
 };
-Opening opening_at_xi(const Table& table, std::span<const Fr> public_signals, const Proof& proof,
-                      const Challenges& challenges);
+OpenedPolynomial opening_at_xi(const GateTable& table, std::span<const Fr> public_signals,
+                               const ProofParts& proof, const PlonkChallenges& challenges);
 
 std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
                                          const Job& job);
-bool is_valid(const VerifyingKey& key, std::span<const Fr> public_signals, const Proof& proof);
+bool is_valid(const VerifierKey& key, std::span<const Fr> public_signals, const ProofParts& proof);
 
 }  // namespace zkp::prover::systems::plonk::inline ZKP_CURVE

@@ -28,9 +28,9 @@ Polynomial top_of_product(const Polynomial& p, const Polynomial& q) {
   return product;
 }
 
-class Rounds final : public plonkish::Rounds {
+class PlonkRounds final : public plonkish::Rounds {
  public:
-  Rounds(const plonkish::Key& key, plonkish::Assignment assignment, const Job& job)
+  PlonkRounds(const plonkish::Key& key, plonkish::Assignment assignment, const Job& job)
       : key_(key),
         job_(job),
         n_(key.table().size()),
@@ -39,10 +39,10 @@ class Rounds final : public plonkish::Rounds {
 
   [[nodiscard]] std::size_t committed_count() const override { return kCommitmentCount * n_; }
 
-  base::Result<std::optional<Proof>> run(std::size_t step,
-                                         plonkish::Committer& committer) override {
+  base::Result<std::optional<ProofParts>> run(std::size_t step,
+                                              plonkish::Committer& committer) override {
     const auto commit =
-        [&](std::initializer_list<Commitment> parts) -> base::Result<std::optional<Proof>> {
+        [&](std::initializer_list<Commitment> parts) -> base::Result<std::optional<ProofParts>> {
       for (const Commitment part : parts) {
         ZKP_CHECK(committer.commit(polynomials_[part], proof_.commitments[part]));
       }
@@ -135,7 +135,8 @@ class Rounds final : public plonkish::Rounds {
 
   // Division drops the remainder, which is the value at the point, so that need not be subtracted.
   void make_openings() {
-    const Opening opening = opening_at_xi(key_.table(), public_signals_, proof_, challenges_);
+    const OpenedPolynomial opening =
+        opening_at_xi(key_.table(), public_signals_, proof_, challenges_);
     Polynomial sum(n_ + kTopCount);
     for (const Fixed polynomial : kKeyOrder) {
       add_multiple(sum, key_.fixed[polynomial].coefficients, opening.fixed[polynomial],
@@ -156,15 +157,15 @@ class Rounds final : public plonkish::Rounds {
   const std::vector<Fr> public_signals_;
   std::optional<plonkish::Arguments> arguments_;  // It is freed once the quotient is computed.
   std::array<Polynomial, kCommitmentCount> polynomials_;
-  Challenges challenges_;
-  Proof proof_ = {std::vector<G1Affine>(kCommitmentCount), {}};
+  PlonkChallenges challenges_;
+  ProofParts proof_ = {std::vector<G1Affine>(kCommitmentCount), {}};
 };
 
 }  // namespace
 
 std::unique_ptr<plonkish::Rounds> rounds(const plonkish::Key& key, plonkish::Assignment assignment,
                                          const Job& job) {
-  return std::make_unique<Rounds>(key, std::move(assignment), job);
+  return std::make_unique<PlonkRounds>(key, std::move(assignment), job);
 }
 
 }  // namespace zkp::prover::systems::plonk::inline ZKP_CURVE

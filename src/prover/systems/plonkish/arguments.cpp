@@ -10,7 +10,7 @@ namespace {
 // Replaces numerators[i] by the product of numerators[j] / denominators[j] for all j < i.
 void accumulate_ratios(Polynomial& numerators, Polynomial& denominators,
                        const math::Kernels& kernels) {
-  constexpr std::size_t kChunk = 16 * Rows::kMax;
+  constexpr std::size_t kChunk = 16 * RowRange::kMax;
   Polynomial totals(numerators.size() / kChunk + 1);
   math::parallel::for_chunks(numerators.size(), kChunk, [&](std::size_t begin, std::size_t end) {
     Polynomial scratch(end - begin);
@@ -26,7 +26,7 @@ void accumulate_ratios(Polynomial& numerators, Polynomial& denominators,
   for (Fr& total : totals.span()) {
     total = std::exchange(before.reveal_mutable(), before.reveal() * total);
   }
-  for_rows(numerators.size(), kernels, [&](const Rows& rows) {
+  for_rows(numerators.size(), kernels, [&](const RowRange& rows) {
     (Block(rows, numerators) * totals[rows.first / kChunk]).store(numerators.span());
   });
 }
@@ -58,7 +58,7 @@ base::Result<Polynomial> Arguments::grand_product(const Copies& copies) {
   const std::size_t n = key_.table().size();
   const Columns<Polynomial> columns = std::move(assignment_.columns);
   Polynomial own(n), permuted(n);
-  for_rows(n, job_.kernels, [&](const Rows& rows) {
+  for_rows(n, job_.kernels, [&](const RowRange& rows) {
     const Columns<Block> wires = {{{rows, columns[0]}, {rows, columns[1]}, {rows, columns[2]}}};
     copies.own(wires, cosets_.points(0)[rows], key_.table()).store(own.span());
     copies.permuted(wires, [&](Fixed s) { return key_.values(s, rows); }).store(permuted.span());
@@ -79,14 +79,14 @@ Polynomial Arguments::start_quotient(const Polynomial& z) const {
 
 base::Result<Polynomial> Arguments::gates_quotient() const {
   ZKP_TRY(const Polynomial constants, constant_terms());
-  const auto dividend = [&](const Rows& rows, std::size_t coset) {
+  const auto dividend = [&](const RowRange& rows, std::size_t coset) {
     return gates_on(wires_on(rows, coset), rows, coset);
   };
   return cosets_.divide(dividend, {.addend = constants});
 }
 
 base::Result<Polynomial> Arguments::copies_quotient() const {
-  const auto dividend = [&](const Rows& rows, std::size_t coset) {
+  const auto dividend = [&](const RowRange& rows, std::size_t coset) {
     return copies_on(wires_on(rows, coset), rows, coset);
   };
   return cosets_.divide(dividend, {});
@@ -94,7 +94,7 @@ base::Result<Polynomial> Arguments::copies_quotient() const {
 
 base::Result<Polynomial> Arguments::joint_quotient(const Fr& alpha, Elements top) const {
   ZKP_TRY(const Polynomial constants, constant_terms());
-  const auto dividend = [&](const Rows& rows, std::size_t coset) {
+  const auto dividend = [&](const RowRange& rows, std::size_t coset) {
     const Columns<Block> wires = wires_on(rows, coset);
     return gates_on(wires, rows, coset) + copies_on(wires, rows, coset) * alpha;
   };
@@ -105,23 +105,25 @@ base::Result<Polynomial> Arguments::joint_quotient(const Fr& alpha, Elements top
 base::Result<Polynomial> Arguments::constant_terms() const {
   Polynomial values(key_.table().size());
   for_rows(values.size(), job_.kernels,
-           [&](const Rows& rows) { key_.values(kQc, rows).store(values.span()); });
+           [&](const RowRange& rows) { key_.values(kQc, rows).store(values.span()); });
   for (std::size_t i = 0; i < assignment_.public_signals.size(); ++i) {
     values[i] -= assignment_.public_signals[i];
   }
   return cosets_.interpolate(values);
 }
 
-Columns<Block> Arguments::wires_on(const Rows& rows, std::size_t coset) const {
+Columns<Block> Arguments::wires_on(const RowRange& rows, std::size_t coset) const {
   const auto& [a, b, c] = wires_;
   return {{{rows, a[coset - 1]}, {rows, b[coset - 1]}, {rows, c[coset - 1]}}};
 }
 
-Block Arguments::gates_on(const Columns<Block>& wires, const Rows& rows, std::size_t coset) const {
+Block Arguments::gates_on(const Columns<Block>& wires, const RowRange& rows,
+                          std::size_t coset) const {
   return gate_terms(wires, [&](Fixed selector) { return key_.values(selector, rows, coset); });
 }
 
-Block Arguments::copies_on(const Columns<Block>& wires, const Rows& rows, std::size_t coset) const {
+Block Arguments::copies_on(const Columns<Block>& wires, const RowRange& rows,
+                           std::size_t coset) const {
   const Block z(rows, z_[coset - 1]), next_z(rows, z_[coset - 1], 1, 1);
   return z * copies_.own(wires, cosets_.points(coset)[rows], key_.table()) -
          next_z * copies_.permuted(wires, [&](Fixed s) { return key_.values(s, rows, coset); });

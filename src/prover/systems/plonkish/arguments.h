@@ -35,10 +35,10 @@ class Arguments {
  private:
   void blind(Polynomial& p) const;
   [[nodiscard]] base::Result<Polynomial> constant_terms() const;
-  [[nodiscard]] Columns<Block> wires_on(const Rows& rows, std::size_t coset) const;
-  [[nodiscard]] Block gates_on(const Columns<Block>& wires, const Rows& rows,
+  [[nodiscard]] Columns<Block> wires_on(const RowRange& rows, std::size_t coset) const;
+  [[nodiscard]] Block gates_on(const Columns<Block>& wires, const RowRange& rows,
                                std::size_t coset) const;
-  [[nodiscard]] Block copies_on(const Columns<Block>& wires, const Rows& rows,
+  [[nodiscard]] Block copies_on(const Columns<Block>& wires, const RowRange& rows,
                                 std::size_t coset) const;
 
   const Key& key_;

@@ -30,7 +30,7 @@ base::Result<Polynomial> wire_values(const Key& key, std::span<const math::Uint2
     }
     values[i].limb = witness[i];
   }
-  for_rows(witness.size(), job.kernels, [&](const Rows& rows) {  // Convert to Montgomery form.
+  for_rows(witness.size(), job.kernels, [&](const RowRange& rows) {  // Convert to Montgomery form.
     (Block(rows, values) * Fr{Fr::kRSquared}).store(values.span());
   });
   for (std::size_t wire = witness.size(); wire < values.size(); ++wire) {
@@ -45,7 +45,7 @@ bool satisfies_gates(const Key& key, const Assignment& assignment, const Job& jo
   const auto& signals = assignment.public_signals;
   const auto& columns = assignment.columns;
   std::atomic<bool> all = true;
-  for_rows(key.gate_count(), job.kernels, [&](const Rows& rows) {
+  for_rows(key.gate_count(), job.kernels, [&](const RowRange& rows) {
     const auto fixed = [&](Fixed polynomial) { return key.values(polynomial, rows); };
     const Block sums =
         gate_terms<Block>({{{rows, columns[0]}, {rows, columns[1]}, {rows, columns[2]}}}, fixed) +

@@ -17,7 +17,7 @@ using math::Fr;
 using Elements = base::UnalignedSpan<Fr>;
 
 // A range of consecutive array indices, with the kernels that compute on it.
-struct Rows {
+struct RowRange {
   static constexpr std::size_t kMax = 64;
 
   const math::kernels::FieldKernels<Fr>& kernels;
@@ -27,17 +27,17 @@ struct Rows {
 // Calls use(rows) for ranges that cover [0, count), on the threads of the calling oneTBB arena.
 template <class Use>
 void for_rows(std::size_t count, const math::Kernels& kernels, const Use& use) {
-  math::parallel::for_chunks(count, Rows::kMax, [&](std::size_t begin, std::size_t end) {
-    use(Rows{tables_of(kernels).fr, begin, end - begin});
+  math::parallel::for_chunks(count, RowRange::kMax, [&](std::size_t begin, std::size_t end) {
+    use(RowRange{tables_of(kernels).fr, begin, end - begin});
   });
 }
 
 // Holds one element for each row of a range, and wipes the elements when it is destroyed.
-// REQUIRES: the operands of an operator have the same Rows, which outlives them.
+// REQUIRES: the operands of an operator have the same RowRange, which outlives them.
 class Block {
  public:
   // Row i gets array[stride * i + offset].
-  Block(const Rows& rows, Elements array, std::size_t stride = 1, std::size_t offset = 0)
+  Block(const RowRange& rows, Elements array, std::size_t stride = 1, std::size_t offset = 0)
       : rows_(rows) {
     for (std::size_t i = 0; i < rows.count; ++i) {
       values_[i] = array[stride * (rows.first + i) + offset];
@@ -73,9 +73,9 @@ class Block {
 
  private:
   friend class Powers;
-  explicit Block(const Rows& rows) : rows_(rows) {}
+  explicit Block(const RowRange& rows) : rows_(rows) {}
 
-  static Block scaled(const Rows& rows, const Fr* values, const Fr& factor) {
+  static Block scaled(const RowRange& rows, const Fr* values, const Fr& factor) {
     Block product(rows);
     rows.kernels.scale(product.values_, values, &factor, rows.count);
     return product;
@@ -87,9 +87,9 @@ class Block {
     return result;
   }
 
-  const Rows& rows_;
+  const RowRange& rows_;
   union {  // The union keeps constructors from zeroing the array.
-    Fr values_[Rows::kMax];
+    Fr values_[RowRange::kMax];
   };
 };
 
@@ -97,15 +97,15 @@ class Block {
 class Powers {
  public:
   Powers(const Fr& ratio, std::size_t count, const Fr& first = Fr::one())
-      : fine_(sequence(first, ratio, Rows::kMax)),
-        coarse_(sequence(Fr::one(), ratio.power(Rows::kMax), count / Rows::kMax + 1)) {}
+      : fine_(sequence(first, ratio, RowRange::kMax)),
+        coarse_(sequence(Fr::one(), ratio.power(RowRange::kMax), count / RowRange::kMax + 1)) {}
 
   [[nodiscard]] Fr operator[](std::size_t i) const {
-    return fine_[i % Rows::kMax] * coarse_[i / Rows::kMax];
+    return fine_[i % RowRange::kMax] * coarse_[i / RowRange::kMax];
   }
   // REQUIRES: `rows` comes from for_rows().
-  [[nodiscard]] Block operator[](const Rows& rows) const {
-    return Block::scaled(rows, fine_.data(), coarse_[rows.first / Rows::kMax]);
+  [[nodiscard]] Block operator[](const RowRange& rows) const {
+    return Block::scaled(rows, fine_.data(), coarse_[rows.first / RowRange::kMax]);
   }
 
  private:

@@ -6,7 +6,7 @@
 
 namespace zkp::prover::systems::plonkish::inline ZKP_CURVE {
 
-Cosets::Cosets(const Table& table, const Job& job)
+Cosets::Cosets(const GateTable& table, const Job& job)
     : job_(job),
       domain_(table.domain_log2, job.kernels),
       shift_(math::root_of_order(table.domain_log2 + 2)) {
@@ -29,7 +29,7 @@ base::Result<Cosets::Values> Cosets::evaluate(Elements p) const {
     Polynomial& values = all[coset - 1] = Polynomial(n + 1);
     const Powers shifts(shift_.power(coset), p.size());
     for_rows(n, job_.kernels,
-             [&](const Rows& rows) { (Block(rows, p) * shifts[rows]).store(values.span()); });
+             [&](const RowRange& rows) { (Block(rows, p) * shifts[rows]).store(values.span()); });
     for (std::size_t i = n; i < p.size(); ++i) values[i - n] += p[i] * shifts[i];
     ZKP_CHECK(domain_.forward(values.span().first(n), job_.stop));
     values[n] = values[0];
@@ -49,12 +49,12 @@ base::Result<Polynomial> Cosets::to_quotient(Polynomial values, const Known& kno
     ZKP_CHECK(domain_.inverse(sum, job_.stop));
     const Fr factor = half * (imaginary.power(coset) - Fr::one()).inverse();
     const Powers unshift(shift_.power(coset).inverse(), n, factor);
-    for_rows(n, job_.kernels, [&](const Rows& rows) {
+    for_rows(n, job_.kernels, [&](const RowRange& rows) {
       const Block halved = Block(rows, sum) * unshift[rows];
       (known.addend.size() == 0 ? halved : halved + Block(rows, known.addend) * factor).store(sum);
     });
   }
-  for_rows(n, job_.kernels, [&](const Rows& rows) {
+  for_rows(n, job_.kernels, [&](const RowRange& rows) {
     const Block at_i(rows, part(0)), at_minus_1(rows, part(1)), at_minus_i(rows, part(2));
     const Block t1 = (at_minus_i - at_i) * imaginary;
     // half_difference and half_sum are (t0 - t2) / 2 and (t0 + t2) / 2.

@@ -23,7 +23,7 @@ class Cosets {
   using Values = std::array<Polynomial, kCount>;
 
   // REQUIRES: `job` outlives this object.
-  Cosets(const Table& table, const Job& job);
+  Cosets(const GateTable& table, const Job& job);
 
   // Returns the polynomial with these values in the rows, padded with `spare` zero coefficients.
   [[nodiscard]] base::Result<Polynomial> interpolate(Elements values, std::size_t spare = 0) const;
@@ -44,7 +44,7 @@ class Cosets {
     const std::size_t n = domain_.size();
     Polynomial values(kCount * n + known.top.size());
     for (std::size_t coset = 1; coset <= kCount; ++coset) {
-      for_rows(n, job_.kernels, [&](const Rows& rows) {
+      for_rows(n, job_.kernels, [&](const RowRange& rows) {
         dividend(rows, coset).store(values.span().subspan((coset - 1) * n));
       });
     }

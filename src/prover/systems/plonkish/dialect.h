@@ -12,23 +12,23 @@
 // This header defines the keys and proofs of PLONK and FFLONK, and how their files differ.
 namespace zkp::prover::systems::plonkish::inline ZKP_CURVE {
 
-struct VerifyingKey {
-  Table table = {};
+struct VerifierKey {
+  GateTable table = {};
   math::G2Affine tau = {};
   std::vector<math::G1Affine> commitments = {};  // The circuit's commitments, in file order.
 };
 
 // Returns whether tau is 1 or -1. A ceremony without contributions has tau = 1.
-inline bool has_unit_tau(const VerifyingKey& key) { return key.tau.x == math::g2_generator().x; }
+inline bool has_unit_tau(const VerifierKey& key) { return key.tau.x == math::g2_generator().x; }
 
 // With tau = 1, a proof shows the wires of the first row, and the blinding hides all others. That
 // row holds the first public signal, if there is one.
-inline bool shows_only_public_signal(const VerifyingKey& key) {
+inline bool shows_only_public_signal(const VerifierKey& key) {
   return key.tau == math::g2_generator() && key.table.public_count > 0;
 }
 
 // The parts of a proof, in the order of its file.
-struct Proof {
+struct ProofParts {
   std::vector<math::G1Affine> commitments;
   std::vector<Fr> values;
   bool is_before_snarkjs_0_7 = false;  // The file has a member that only such old proofs have.
@@ -40,7 +40,7 @@ struct KeyMember {
 
   const char* name;
   Kind kind = Kind::commitment;
-  Fr (*root)(const Table&) = nullptr;  // A root must have the value that this returns.
+  Fr (*root)(const GateTable&) = nullptr;  // A root must have the value that this returns.
 };
 
 // Holds everything in which the files of PLONK and FFLONK differ.

@@ -8,7 +8,7 @@ base::Result<FixedValues> FixedValues::from_constraints(const circom::Constraint
                                                         const Dialect& dialect) {
   ZKP_CHECK(dialect.check_curve(base::Subject::r1cs));
   Gates gates = gates_of(constraints, dialect.zero_terms);
-  Table table{.public_count = gates.public_count};
+  GateTable table{.public_count = gates.public_count};
   while (table.size() < gates.rows.size() + dialect.blinding_rows) ++table.domain_log2;
   if (table.domain_log2 > kMaxDomainLog2) {
     return fault_in(base::Subject::r1cs, base::Reason::malformed,

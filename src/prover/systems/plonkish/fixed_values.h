@@ -17,7 +17,7 @@ struct FixedValues {
   [[nodiscard]] Polynomial column(Fixed polynomial) const;
 
   Gates gates;
-  Table table;
+  GateTable table;
   std::vector<std::uint32_t> permutation;  // The result of copy_permutation().
 };
 

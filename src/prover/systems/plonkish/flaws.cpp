@@ -7,12 +7,12 @@
 
 namespace zkp::prover::systems::plonkish::inline ZKP_CURVE {
 
-base::Result<Flaws> System::find_flaws(const Evidence& evidence) const {
+base::Result<Flaws> System::find_flaws(const KeyEvidence& evidence) const {
   Findings findings(evidence);
   ZKP_CHECK(findings.check_ptau(evidence.ptau, /*needs_alpha_and_beta=*/false));
   if (evidence.zkey.empty() && evidence.verification_key_json.empty() && !evidence.ptau.empty())
     return std::move(findings).take();
-  VerifyingKey key;
+  VerifierKey key;
   base::UnalignedSpan<G1Affine> powers;
   bool leaks = false;
   if (evidence.zkey.empty()) {

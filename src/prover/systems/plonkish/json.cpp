@@ -23,13 +23,13 @@ std::uint32_t read_count(const json& document, const std::string& pointer, JsonR
 
 }  // namespace
 
-base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialect) {
+base::Result<ProofParts> read_proof_json(std::string_view text, const Dialect& dialect) {
   constexpr auto kSubject = base::Subject::proof;
   ZKP_CHECK(dialect.check_curve(kSubject));
   ZKP_TRY(const json document,
           circom::parse_document(text, {kSubject, dialect.proof_member, dialect.name}));
   JsonReader reader;
-  Proof proof;
+  ProofParts proof;
   for (const char* pointer : dialect.commitment_pointers) {
     proof.commitments.push_back(reader.at<math::G1Affine>(document, pointer));
   }
@@ -45,7 +45,7 @@ base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialec
   return proof;
 }
 
-std::string write_proof_json(const Proof& proof, const Dialect& dialect) {
+std::string write_proof_json(const ProofParts& proof, const Dialect& dialect) {
   using Pointer = ordered_json::json_pointer;
   ordered_json document;
   for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
@@ -59,8 +59,8 @@ std::string write_proof_json(const Proof& proof, const Dialect& dialect) {
   return circom::text_of(document);
 }
 
-base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
-                                                      const Dialect& dialect) {
+base::Result<VerifierKey> read_verification_key_json(std::string_view text,
+                                                     const Dialect& dialect) {
   constexpr auto kSubject = base::Subject::verification_key;
   constexpr auto kCheck = JsonReader::Check::group;
   ZKP_CHECK(dialect.check_curve(kSubject));
@@ -70,10 +70,10 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
           circom::parse_document(text, {kSubject, telling.name, dialect.name}));
   ZKP_CHECK(circom::check_curve(document, kSubject));
   JsonReader reader;
-  VerifyingKey key{.table = {.domain_log2 = read_count(document, "/power", reader),
-                             .public_count = read_count(document, "/nPublic", reader),
-                             .k1 = reader.at<Fr>(document, "/k1"),
-                             .k2 = reader.at<Fr>(document, "/k2")}};
+  VerifierKey key{.table = {.domain_log2 = read_count(document, "/power", reader),
+                            .public_count = read_count(document, "/nPublic", reader),
+                            .k1 = reader.at<Fr>(document, "/k1"),
+                            .k2 = reader.at<Fr>(document, "/k2")}};
   ZKP_CHECK(reader.status(kSubject));
   if (const std::string fault = key.table.find_fault(); !fault.empty()) {
     return fault_in(kSubject, base::Reason::malformed, fault);
@@ -94,7 +94,7 @@ base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
   return key;
 }
 
-std::string write_verification_key_json(const VerifyingKey& key, const Dialect& dialect) {
+std::string write_verification_key_json(const VerifierKey& key, const Dialect& dialect) {
   ordered_json document;
   document["protocol"] = dialect.name;
   document["curve"] = math::curve_constants::kName;
@@ -114,7 +114,7 @@ std::string write_verification_key_json(const VerifyingKey& key, const Dialect& 
 }
 
 // snarkjs prints only one space, which follows the first word.
-std::string write_calldata(const Proof& proof, std::span<const Fr> public_signals,
+std::string write_calldata(const ProofParts& proof, std::span<const Fr> public_signals,
                            const Dialect& dialect) {
   const auto append = [&](std::vector<std::string>& list, const auto& value) {
     for (const std::string& word : circom::hex_words(value.to_standard())) {

@@ -12,14 +12,13 @@
 namespace zkp::prover::systems::plonkish::inline ZKP_CURVE {
 
 // Does not check that the points are on the curve, because the verifier does that.
-base::Result<Proof> read_proof_json(std::string_view text, const Dialect& dialect);
-std::string write_proof_json(const Proof& proof, const Dialect& dialect);
+base::Result<ProofParts> read_proof_json(std::string_view text, const Dialect& dialect);
+std::string write_proof_json(const ProofParts& proof, const Dialect& dialect);
 
-base::Result<VerifyingKey> read_verification_key_json(std::string_view text,
-                                                      const Dialect& dialect);
-std::string write_verification_key_json(const VerifyingKey& key, const Dialect& dialect);
+base::Result<VerifierKey> read_verification_key_json(std::string_view text, const Dialect& dialect);
+std::string write_verification_key_json(const VerifierKey& key, const Dialect& dialect);
 
-std::string write_calldata(const Proof& proof, std::span<const Fr> public_signals,
+std::string write_calldata(const ProofParts& proof, std::span<const Fr> public_signals,
                            const Dialect& dialect);
 
 }  // namespace zkp::prover::systems::plonkish::inline ZKP_CURVE

@@ -47,7 +47,7 @@ std::size_t header_bytes(const Dialect& dialect) {
 
 base::Status parse_members(base::ByteView bytes, const Dialect& dialect, Key& key) {
   constexpr auto kChecks = circom::PointChecks::subgroup;
-  VerifyingKey& verifying = key.verifying;
+  VerifierKey& verifying = key.verifying;
   for (const auto& [name, kind, root] : dialect.key_members) {
     if (kind == KeyMember::Kind::commitment) {
       ZKP_TRY(const auto point, circom::take_point<G1Affine>(key.file, bytes, kChecks, name));
@@ -163,7 +163,7 @@ base::Result<Key> Key::parse(base::ByteView zkey, const Dialect& dialect) {
   return key;
 }
 
-base::Result<VerifyingKey> Key::read_excerpt(base::ByteView zkey, const Dialect& dialect) {
+base::Result<VerifierKey> Key::read_excerpt(base::ByteView zkey, const Dialect& dialect) {
   ZKP_TRY(circom::Container container, circom::Container::parse(zkey, circom::kZkeyFile));
   ZKP_CHECK(circom::check_zkey_protocol(container, dialect.zkey_protocol));
   Key key{.file = std::move(container)};
@@ -196,7 +196,7 @@ bool Key::reveals_witness(const Dialect& dialect) const {
 }
 
 // Blinding leaves a polynomial unchanged on the circuit's rows, so it hides nothing there.
-bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
+bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const GateTable& table,
                       const Dialect& dialect) {
   return std::ranges::any_of(dialect.blinded_at, [&](std::size_t exponent) {
     const std::size_t index = exponent * table.size();

@@ -38,7 +38,7 @@ struct Key {
   // Reads the header and checks the size of each section. The only error is invalid_argument.
   static base::Result<Key> parse(base::ByteView zkey, const Dialect& dialect);
   // Reads only sections 1 and 2, which contain the verification key.
-  static base::Result<VerifyingKey> read_excerpt(base::ByteView zkey, const Dialect& dialect);
+  static base::Result<VerifierKey> read_excerpt(base::ByteView zkey, const Dialect& dialect);
   // Validates each number and point on the threads of the calling oneTBB arena, and checks that
   // proofs will hide their witness. It calls `evict` with parts of the file that it has read, to
   // release their memory. Errors are invalid_argument.
@@ -48,19 +48,19 @@ struct Key {
   // Returns whether proofs would show the value of a private wire.
   [[nodiscard]] bool reveals_witness(const Dialect& dialect) const;
 
-  [[nodiscard]] const Table& table() const { return verifying.table; }
+  [[nodiscard]] const GateTable& table() const { return verifying.table; }
   [[nodiscard]] ReferenceString srs() const { return {powers, verifying.tau}; }
   [[nodiscard]] FixedCoefficients coefficients() const;
   // Returns the size of the sections that proofs read.
   [[nodiscard]] std::uint64_t used_bytes() const;
   [[nodiscard]] std::size_t gate_count() const { return wires[0].size(); }
   // Returns the polynomial's values on the rows of the table, or on coset 1, 2 or 3 (see cosets.h).
-  [[nodiscard]] Block values(Fixed polynomial, const Rows& rows, std::size_t coset = 0) const {
+  [[nodiscard]] Block values(Fixed polynomial, const RowRange& rows, std::size_t coset = 0) const {
     return {rows, fixed[polynomial].values, kExtension, coset};
   }
 
   circom::Container file;
-  VerifyingKey verifying = {};
+  VerifierKey verifying = {};
   std::uint32_t wire_count = 0;  // A witness has this many values.
   base::UnalignedSpan<Addition> additions = {};
   std::array<base::UnalignedSpan<std::uint32_t>, kColumns> wires = {};
@@ -70,7 +70,7 @@ struct Key {
 
 // Returns whether proofs with these powers tau^i G1 would reveal wire values. That happens if tau
 // is a root of unity for which a commitment evaluates its polynomial at a row of the table.
-bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const Table& table,
+bool cancels_blinding(base::UnalignedSpan<G1Affine> powers, const GateTable& table,
                       const Dialect& dialect);
 
 }  // namespace zkp::prover::systems::plonkish::inline ZKP_CURVE

@@ -34,15 +34,15 @@ base::Result<bool> are_powers_of_tau(const ReferenceString& srs, const Job& job)
   const Powers powers_of_x(x, last + 1);
   Polynomial series(last + 1);
   for_rows(series.size(), job.kernels,
-           [&](const Rows& rows) { powers_of_x[rows].store(series.span()); });
+           [&](const RowRange& rows) { powers_of_x[rows].store(series.span()); });
   const Job quiet{.kernels = job.kernels, .random = job.random, .stop = job.stop};
   math::ThreadMsmRunner msms(job);
   Committer committer(srs, quiet, series.size(), msms);
   G1Affine sum;
   ZKP_CHECK(committer.commit(series, sum));
   committer.collect();
-  const Multiple without_last[] = {{sum, x}, {srs.powers[last], -(series[last] * x)}};
-  const Multiple without_first[] = {{sum, Fr::one()}, {srs.powers[0], -Fr::one()}};
+  const ScaledPoint without_last[] = {{sum, x}, {srs.powers[last], -(series[last] * x)}};
+  const ScaledPoint without_first[] = {{sum, Fr::one()}, {srs.powers[0], -Fr::one()}};
   return is_tau_times(sum_of(without_last), sum_of(without_first), srs.tau);
 }
 
@@ -89,7 +89,7 @@ void Committer::collect() {
   pending_.clear();
 }
 
-G1Affine sum_of(std::span<const Multiple> multiples) {
+G1Affine sum_of(std::span<const ScaledPoint> multiples) {
   std::vector<G1Affine> points;
   std::vector<math::Uint256> scalars;
   for (const auto& [point, factor] : multiples) {

@@ -72,12 +72,12 @@ class Committer {
   std::list<std::pair<math::G1, G1Affine*>> pending_;
 };
 
-struct Multiple {
+struct ScaledPoint {
   G1Affine point;
   Fr factor;
 };
 // Computes an MSM of a few points.
-G1Affine sum_of(std::span<const Multiple> multiples);
+G1Affine sum_of(std::span<const ScaledPoint> multiples);
 
 // Returns whether product = tau * point. Verifying an opening comes down to this check.
 bool is_tau_times(const G1Affine& point, const G1Affine& product, const G2Affine& tau);

@@ -51,7 +51,8 @@ Polynomial& Polynomial::operator=(Polynomial&& other) noexcept {
 }
 
 void scale(Polynomial& p, const Fr& factor, const math::Kernels& kernels) {
-  for_rows(p.size(), kernels, [&](const Rows& rows) { (Block(rows, p) * factor).store(p.span()); });
+  for_rows(p.size(), kernels,
+           [&](const RowRange& rows) { (Block(rows, p) * factor).store(p.span()); });
 }
 
 std::size_t size_of(Interleaved parts) {
@@ -61,7 +62,7 @@ std::size_t size_of(Interleaved parts) {
 void add_multiple(Polynomial& sum, Interleaved p, const Fr& factor, const math::Kernels& kernels) {
   ZKP_ASSERT(size_of(p) <= sum.size());
   for (std::size_t i = 0; i < p.size(); ++i) {
-    for_rows(p[i].size(), kernels, [&](const Rows& rows) {
+    for_rows(p[i].size(), kernels, [&](const RowRange& rows) {
       const Block part(rows, p[i]);
       (Block(rows, sum, p.size(), i) + (factor.is_one() ? part : part * factor))
           .store(sum.span(), p.size(), i);

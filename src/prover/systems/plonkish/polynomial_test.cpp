@@ -47,11 +47,11 @@ TEST(Cosets, FindTheQuotient) {
   base::SeededRandom random(3);
   const Job job{**math::choose_kernels(), random};
   for (const std::uint32_t log : {3U, 7U}) {
-    const Table table{.domain_log2 = log};
+    const GateTable table{.domain_log2 = log};
     const std::size_t n = table.size();
     const Cosets cosets(table, job);
     const auto t = random_elements(3 * n + 6, random), addend = random_elements(n, random);
-    const auto dividend = [&](const Rows& rows, std::size_t coset) {
+    const auto dividend = [&](const RowRange& rows, std::size_t coset) {
       std::vector<Fr> values(n);
       for (std::size_t i = rows.first; i < rows.first + rows.count; ++i) {
         const Fr x = cosets.points(coset)[i];

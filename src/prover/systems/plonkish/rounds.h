@@ -17,7 +17,7 @@ class Rounds {
   // Runs the protocol up to its next commitments, and returns nullopt. The last step has none, and
   // returns the proof, which is not verified yet. The only error is `cancelled`.
   // REQUIRES: the steps from 1 to step - 1 have run, and their commitments are collected.
-  virtual base::Result<std::optional<Proof>> run(std::size_t step, Committer& committer) = 0;
+  virtual base::Result<std::optional<ProofParts>> run(std::size_t step, Committer& committer) = 0;
 };
 
 }  // namespace zkp::prover::systems::plonkish::inline ZKP_CURVE

@@ -95,7 +95,7 @@ base::Result<std::array<Polynomial, kFixedCount>> write_polynomials(const FixedV
   return coefficients;
 }
 
-base::Bytes header_of(const Gates& gates, const VerifyingKey& key, const Dialect& dialect) {
+base::Bytes header_of(const Gates& gates, const VerifierKey& key, const Dialect& dialect) {
   base::Bytes header;
   const auto append = [&](const auto& value) {
     std::ranges::copy(bytes_of_value(value), std::back_inserter(header));
@@ -132,8 +132,9 @@ Job part_of(const Job& job, double from, double length) {
 
 }  // namespace
 
-base::Result<NewKey> System::setup(const circom::ConstraintSystem& constraints, base::ByteView ptau,
-                                   const Job& job, const base::Append& out) const {
+base::Result<GeneratedKey> System::setup(const circom::ConstraintSystem& constraints,
+                                         base::ByteView ptau, const Job& job,
+                                         const base::Append& out) const {
   ZKP_TRY(const FixedValues circuit, FixedValues::from_constraints(constraints, dialect_));
   const std::size_t n = circuit.table.size();
   ZKP_TRY(const ReferenceString srs,
@@ -153,10 +154,10 @@ base::Result<NewKey> System::setup(const circom::ConstraintSystem& constraints, 
   ZKP_CHECK(write_own_sections(fixed, file));
   if (!dialect_.begins_with_protocol) ZKP_CHECK(write_protocol());
 
-  VerifyingKey key{.table = circuit.table, .tau = srs.tau};
+  VerifierKey key{.table = circuit.table, .tau = srs.tau};
   ZKP_TRY(key.commitments, circuit_commitments(fixed, srs, part_of(job, 0.4, 0.6)));
   ZKP_CHECK(file.write_section(kHeaderSection, header_of(circuit.gates, key, dialect_)));
-  return NewKey{circuit.gates.rows.size(), n, write_verification_key_json(key, dialect_)};
+  return GeneratedKey{circuit.gates.rows.size(), n, write_verification_key_json(key, dialect_)};
 }
 
 }  // namespace zkp::prover::systems::plonkish::inline ZKP_CURVE

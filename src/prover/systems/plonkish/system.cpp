@@ -13,12 +13,12 @@ using base::Error;
 using base::ErrorCode;
 using base::Result;
 
-bool is_on_curve(const Proof& proof) {
+bool is_on_curve(const ProofParts& proof) {
   return std::ranges::all_of(proof.commitments, &G1Affine::is_on_curve);
 }
 
-statement::Proof texts_of(const Proof& proof, std::span<const Fr> public_signals,
-                          const Dialect& dialect) {
+statement::JsonProof texts_of(const ProofParts& proof, std::span<const Fr> public_signals,
+                              const Dialect& dialect) {
   return {.proof_json = write_proof_json(proof, dialect),
           .public_signals_json = circom::write_public_json(public_signals)};
 }
@@ -30,10 +30,10 @@ class RoundByRound final : public ProofInProgress {
       : system_(system), key_(key), witness_(witness), job_(job), msms_(msms), uniform_(uniform) {}
 
   // The witness has passed all gates, so only the key can be at fault for an invalid proof.
-  Result<std::optional<statement::Proof>> resume() override {
+  Result<std::optional<statement::JsonProof>> resume() override {
     if (step_ == 0) ZKP_CHECK(begin());
     committer_->collect();
-    ZKP_TRY(const std::optional<Proof> proof, rounds_->run(++step_, *committer_));
+    ZKP_TRY(const std::optional<ProofParts> proof, rounds_->run(++step_, *committer_));
     if (!proof) return {std::nullopt};
     if (!system_.verify(key_.verifying, signals_, *proof).ok()) {
       return fault_in(base::Subject::zkey, base::Reason::malformed,
@@ -102,12 +102,12 @@ class PlonkishKey final : public StepwiseKey {
 
 class PlonkishVerifier final : public ProofVerifier {
  public:
-  PlonkishVerifier(const System& system, VerifyingKey key, BatchCounters* counters)
+  PlonkishVerifier(const System& system, VerifierKey key, BatchCounters* counters)
       : system_(system), key_(std::move(key)), counters_(counters) {}
 
   [[nodiscard]] std::size_t public_count() const override { return key_.table.public_count; }
 
-  [[nodiscard]] Outcome check(const statement::Proof& texts) const override {
+  [[nodiscard]] Outcome check(const statement::JsonProof& texts) const override {
     const auto proof = read_proof_json(texts.proof_json, system_.dialect());
     if (!proof.ok()) return {ProofVerdict::bad_proof, proof.error()};
     const auto signals = circom::read_public_json(texts.public_signals_json);
@@ -125,14 +125,14 @@ class PlonkishVerifier final : public ProofVerifier {
 
  private:
   const System& system_;
-  VerifyingKey key_;
+  VerifierKey key_;
   BatchCounters* counters_;
 };
 
 }  // namespace
 
-base::Status System::verify(const VerifyingKey& key, std::span<const Fr> public_signals,
-                            const Proof& proof) const {
+base::Status System::verify(const VerifierKey& key, std::span<const Fr> public_signals,
+                            const ProofParts& proof) const {
   if (public_signals.size() != key.table.public_count) {
     return Error{ErrorCode::failed_precondition,
                  fmt::format("{} public signals, the key wants {}", public_signals.size(),
@@ -185,7 +185,7 @@ Result<std::string> System::verification_key_json(base::ByteView zkey) const {
 }
 
 Result<std::string> System::verification_key_json_from_excerpt(base::ByteView zkey) const {
-  ZKP_TRY(const VerifyingKey key, Key::read_excerpt(zkey, dialect_));
+  ZKP_TRY(const VerifierKey key, Key::read_excerpt(zkey, dialect_));
   return write_verification_key_json(key, dialect_);
 }
 
@@ -195,18 +195,18 @@ Result<std::uint32_t> System::public_count(base::ByteView zkey) const {
 }
 
 Result<std::string> System::normalize_verification_key(std::string_view json) const {
-  ZKP_TRY(const VerifyingKey key, read_verification_key_json(json, dialect_));
+  ZKP_TRY(const VerifierKey key, read_verification_key_json(json, dialect_));
   return write_verification_key_json(key, dialect_);
 }
 
 Result<std::shared_ptr<const ProofVerifier>> System::verifier(
     std::string_view verification_key_json, const VerifierOptions& options) const {
-  ZKP_TRY(VerifyingKey key, read_verification_key_json(verification_key_json, dialect_));
+  ZKP_TRY(VerifierKey key, read_verification_key_json(verification_key_json, dialect_));
   return {std::make_shared<PlonkishVerifier>(*this, std::move(key), options.batches)};
 }
 
 base::Status System::check_proof_points(std::string_view proof_json) const {
-  ZKP_TRY(const Proof proof, read_proof_json(proof_json, dialect_));
+  ZKP_TRY(const ProofParts proof, read_proof_json(proof_json, dialect_));
   for (std::size_t i = 0; i < proof.commitments.size(); ++i) {
     if (math::is_in_subgroup(proof.commitments[i])) continue;
     return fault_in(
@@ -216,8 +216,8 @@ base::Status System::check_proof_points(std::string_view proof_json) const {
   return {};
 }
 
-Result<std::string> System::solidity_calldata(const statement::Proof& proof) const {
-  ZKP_TRY(const Proof read, read_proof_json(proof.proof_json, dialect_));
+Result<std::string> System::solidity_calldata(const statement::JsonProof& proof) const {
+  ZKP_TRY(const ProofParts read, read_proof_json(proof.proof_json, dialect_));
   ZKP_TRY(const auto signals, circom::read_public_json(proof.public_signals_json));
   return write_calldata(read, signals, dialect_);
 }

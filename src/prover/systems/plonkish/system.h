@@ -10,7 +10,7 @@
 
 namespace zkp::prover::systems::plonkish::inline ZKP_CURVE {
 
-struct NewKey {
+struct GeneratedKey {
   std::size_t gate_count, row_count;
   std::string verification_key_json;
 };
@@ -25,16 +25,16 @@ class System : public ProofSystem {
 
   // Writes the same .zkey as snarkjs. The .ptau need not be ready for phase 2. Fails with
   // invalid_argument, whose subject is the r1cs or the ptau, or with an error of `out`.
-  base::Result<NewKey> setup(const circom::ConstraintSystem& constraints, base::ByteView ptau,
-                             const Job& job, const base::Append& out) const;
+  base::Result<GeneratedKey> setup(const circom::ConstraintSystem& constraints, base::ByteView ptau,
+                                   const Job& job, const base::Append& out) const;
 
   // Checks the Lagrange polynomials of a key, and FFLONK's C0. Only snarkjs' prover reads them.
   // REQUIRES: The key has passed check_key().
   base::Status check_spare_sections(base::ByteView zkey, const Job& job) const;
 
   // Fails with failed_precondition and the reason if the proof is invalid.
-  [[nodiscard]] base::Status verify(const VerifyingKey& key, std::span<const Fr> public_signals,
-                                    const Proof& proof) const;
+  [[nodiscard]] base::Status verify(const VerifierKey& key, std::span<const Fr> public_signals,
+                                    const ProofParts& proof) const;
 
   [[nodiscard]] std::string_view name() const final { return dialect_.name; }
   [[nodiscard]] bool is_available() const final { return dialect_.has_this_curve; }
@@ -44,12 +44,12 @@ class System : public ProofSystem {
   base::Result<std::string> verification_key_json(base::ByteView zkey) const final;
   base::Result<std::string> verification_key_json_from_excerpt(base::ByteView zkey) const final;
   base::Result<std::uint32_t> public_count(base::ByteView zkey) const final;
-  base::Result<Flaws> find_flaws(const Evidence& evidence) const final;
+  base::Result<Flaws> find_flaws(const KeyEvidence& evidence) const final;
   base::Result<std::string> normalize_verification_key(std::string_view json) const final;
   base::Result<std::shared_ptr<const ProofVerifier>> verifier(
       std::string_view verification_key_json, const VerifierOptions& options) const final;
   base::Status check_proof_points(std::string_view proof_json) const final;
-  base::Result<std::string> solidity_calldata(const statement::Proof& proof) const final;
+  base::Result<std::string> solidity_calldata(const statement::JsonProof& proof) const final;
 
   // REQUIRES: `key` and `job` outlive the result.
   virtual std::unique_ptr<Rounds> rounds(const Key& key, Assignment assignment,
@@ -57,8 +57,8 @@ class System : public ProofSystem {
 
  private:
   // REQUIRES: the number of signals is the key's, and the points are on the curve.
-  virtual base::Status check_equation(const VerifyingKey& key, std::span<const Fr> public_signals,
-                                      const Proof& proof) const = 0;
+  virtual base::Status check_equation(const VerifierKey& key, std::span<const Fr> public_signals,
+                                      const ProofParts& proof) const = 0;
   // Returns the polynomials that a verification key commits to, each as its interleaved parts.
   [[nodiscard]] virtual std::vector<std::vector<Elements>> circuit_polynomials(
       const FixedCoefficients& fixed) const = 0;

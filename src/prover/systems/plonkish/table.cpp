@@ -9,9 +9,9 @@
 
 namespace zkp::prover::systems::plonkish::inline ZKP_CURVE {
 
-Fr Table::root() const { return math::root_of_order(domain_log2); }
+Fr GateTable::root() const { return math::root_of_order(domain_log2); }
 
-std::string Table::find_fault() const {
+std::string GateTable::find_fault() const {
   if (domain_log2 < kMinDomainLog2 || domain_log2 > kMaxDomainLog2) {
     return fmt::format("has 2^{} rows, want 2^{} to 2^{}", domain_log2, kMinDomainLog2,
                        kMaxDomainLog2);
@@ -27,7 +27,7 @@ std::string Table::find_fault() const {
 }
 
 // Uses the formula L_i(x) = w^i (x^n - 1) / (n (x - w^i)).
-TableAt Table::at(const Fr& x, std::span<const Fr> public_signals) const {
+TableAt GateTable::at(const Fr& x, std::span<const Fr> public_signals) const {
   const std::size_t count = std::max<std::size_t>(1, public_signals.size());
   const Fr w = root(), n = Fr::from_u64(size());
   TableAt at{.vanishing = x.power(size()) - Fr::one()};

@@ -24,7 +24,7 @@ struct TableAt {
   Fr denominators = Fr::one();  // The product of the denominators of those L_i(x).
 };
 
-struct Table {
+struct GateTable {
   std::uint32_t domain_log2 = kMinDomainLog2;
   std::uint32_t public_count = 0;
   // The places (cells) of the three columns have the labels w^i, k1 w^i and k2 w^i.
@@ -53,7 +53,8 @@ struct Copies {
   Fr beta, gamma;
 
   template <class Value>
-  [[nodiscard]] Value own(const Columns<Value>& wires, const Value& x, const Table& table) const {
+  [[nodiscard]] Value own(const Columns<Value>& wires, const Value& x,
+                          const GateTable& table) const {
     const auto& [a, b, c] = wires;
     return (a + x * beta + gamma) * (b + x * (beta * table.k1) + gamma) *
            (c + x * (beta * table.k2) + gamma);

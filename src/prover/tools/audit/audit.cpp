@@ -17,14 +17,14 @@ namespace {
 using systems::Flaw;
 
 // Without this check, a damaged circuit would look like the circuit of another key.
-base::Status check_readable(const File& r1cs) {
+base::Status check_readable(const AuditedFile& r1cs) {
   const auto layout = circom::R1csLayout::parse(r1cs.bytes);
   const auto rows = layout.ok() ? circom::check_rows(*layout) : layout.error();
   return rows.ok() ? base::Status() : r1cs.add_name(rows.error());
 }
 
 // A missing record is no flaw here, because the user can give the .zkey that has it.
-base::Result<systems::Flaws> audit_flaws(const File& file, systems::Evidence evidence,
+base::Result<systems::Flaws> audit_flaws(const AuditedFile& file, systems::KeyEvidence evidence,
                                          Report& report) {
   evidence.is_thorough = true;
   auto flaws = engine::find_flaws(with_beacons(evidence));
@@ -38,7 +38,7 @@ base::Result<systems::Flaws> audit_flaws(const File& file, systems::Evidence evi
   return flaws;
 }
 
-base::Status audit_powers(const File& ptau, bool has_alpha_and_beta, Options options,
+base::Status audit_powers(const AuditedFile& ptau, bool has_alpha_and_beta, AuditOptions options,
                           const Job& job, Report& report) {
   const auto layout = circom::PtauLayout::parse_powers(ptau.bytes);
   if (!layout.ok()) return ptau.add_name(layout.error());
@@ -65,7 +65,8 @@ base::Status audit_powers(const File& ptau, bool has_alpha_and_beta, Options opt
 }
 
 // Returns the .ptau if the key was made from it, and null otherwise.
-base::Result<const File*> powers_of(const Key& key, const Files& files, Report& report) {
+base::Result<const AuditedFile*> powers_of(const AuditedKey& key, const AuditedFiles& files,
+                                           Report& report) {
   if (!files.ptau) return nullptr;
   const auto fits = key.setup.is_derived_from(key.json, files.ptau->bytes);
   if (!fits.ok()) return files.ptau->add_name(fits.error());
@@ -80,10 +81,10 @@ base::Result<const File*> powers_of(const Key& key, const Files& files, Report& 
 }
 
 // Returns whether the key is an intact .zkey.
-base::Result<bool> audit_key(const Key& key, const Files& files, Options options, const Job& job,
-                             Report& report) {
-  const bool is_zkey = key.form == Key::Form::zkey, is_groth16 = key.is_groth16();
-  ZKP_TRY(const File* ptau, powers_of(key, files, report));
+base::Result<bool> audit_key(const AuditedKey& key, const AuditedFiles& files, AuditOptions options,
+                             const Job& job, Report& report) {
+  const bool is_zkey = key.form == AuditedKey::Form::zkey, is_groth16 = key.is_groth16();
+  ZKP_TRY(const AuditedFile* ptau, powers_of(key, files, report));
   ZKP_TRY(const systems::Flaws flaws,
           audit_flaws(key.file,
                       {.zkey = is_zkey ? key.file.bytes : base::ByteView(),
@@ -127,11 +128,12 @@ base::Result<bool> audit_key(const Key& key, const Files& files, Options options
 }
 
 // Returns the first intact .zkey, or null.
-base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& files,
-                                    Options options, const Job& job, Report& report) {
-  const Key* intact = nullptr;
-  for (const Key& key : keys) {
-    const Key& first = keys.front();
+base::Result<const AuditedKey*> audit_keys(const std::vector<AuditedKey>& keys,
+                                           const AuditedFiles& files, AuditOptions options,
+                                           const Job& job, Report& report) {
+  const AuditedKey* intact = nullptr;
+  for (const AuditedKey& key : keys) {
+    const AuditedKey& first = keys.front();
     const std::string members = differences(first.json, key.json);
     if (!members.empty()) {
       report.error(
@@ -141,9 +143,9 @@ base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& f
       report.checked.push_back(
           fmt::format("{} has the verification key of {}.", key.file.name, first.file.name));
     }
-    if (key.form == Key::Form::contract) audit_contract_code(key, options.is_strict, report);
-    if (key.form == Key::Form::json) audit_spare_members(key, report);
-    if (&key != &first && members.empty() && key.form != Key::Form::zkey) continue;
+    if (key.form == AuditedKey::Form::contract) audit_contract_code(key, options.is_strict, report);
+    if (key.form == AuditedKey::Form::json) audit_spare_members(key, report);
+    if (&key != &first && members.empty() && key.form != AuditedKey::Form::zkey) continue;
     ZKP_TRY(const bool is_intact, audit_key(key, files, options, job, report));
     if (is_intact && intact == nullptr) intact = &key;
   }
@@ -152,15 +154,15 @@ base::Result<const Key*> audit_keys(const std::vector<Key>& keys, const Files& f
 
 }  // namespace
 
-base::Result<Report> audit(const Files& files, Options options, const Job& job) {
-  ZKP_TRY(const std::vector<Key> keys, read_keys(files));
+base::Result<Report> audit(const AuditedFiles& files, AuditOptions options, const Job& job) {
+  ZKP_TRY(const std::vector<AuditedKey> keys, read_keys(files));
   if (keys.empty() && !files.ptau && !files.r1cs) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "want a .zkey, a verification key or a Solidity verifier"};
   }
   if (files.r1cs) ZKP_CHECK(check_readable(*files.r1cs));
   Report report;
-  ZKP_TRY(const Key* zkey, audit_keys(keys, files, options, job, report));
+  ZKP_TRY(const AuditedKey* zkey, audit_keys(keys, files, options, job, report));
   if (keys.empty()) {
     if (files.ptau) ZKP_CHECK(audit_flaws(*files.ptau, {.ptau = files.ptau->bytes}, report));
     report.needs_file("Any key: give the .zkey, the verification key or the contract.");
@@ -185,7 +187,9 @@ base::Result<Report> audit(const Files& files, Options options, const Job& job) 
   report.not_checked.emplace_back(
       "Whether the constraints say what you mean. That needs a review of the circuit.");
   if (options.is_strict && report.lacks_a_file) {
-    const File& first = !keys.empty() ? keys.front().file : files.r1cs ? *files.r1cs : *files.ptau;
+    const AuditedFile& first = !keys.empty() ? keys.front().file
+                               : files.r1cs  ? *files.r1cs
+                                             : *files.ptau;
     report.warning("incomplete", first,
                    "some checks need more files. The list of what was not checked names them");
   }

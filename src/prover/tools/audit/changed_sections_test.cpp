@@ -138,8 +138,9 @@ class ChangedSections : public testing::Test {
     return phase_2_.verify({KeyCeremony::Origin::first_key, first, ptau, key, true}, job_).ok();
   }
   std::size_t audit_errors(const Bytes& key, const Bytes& ptau) {
-    const Files files{
-        .zkeys = {{"key", key}}, .r1cs = File{"r1cs", r1cs_}, .ptau = File{"p", ptau}};
+    const AuditedFiles files{.zkeys = {{"key", key}},
+                             .r1cs = AuditedFile{"r1cs", r1cs_},
+                             .ptau = AuditedFile{"p", ptau}};
     return audit(files, {.has_audited_powers = true}, job_)->count(Severity::error);
   }
   bool proves(const Bytes& key) {

@@ -13,13 +13,13 @@
 namespace zkp::prover::tools::audit::inline ZKP_CURVE {
 namespace {
 
-using solidity::Tokens;
+using solidity::SourceTokens;
 
 constexpr const char* kExportAgain =
     "Export it again with `zkp zkey export solidityverifier`, which needs the .zkey";
 
 // Returns whether the code visibly fails to check that public signals are below the modulus r.
-bool omits_range_check(const Key& key, const Tokens& code) {
+bool omits_range_check(const AuditedKey& key, const SourceTokens& code) {
   // zkp's contracts have this loop.
   if (code.has("mstore(add(input, #), signal)")) {
     return !code.has("lt(signal, r)") && !code.has("lt(signal, R)");
@@ -33,7 +33,7 @@ bool omits_range_check(const Key& key, const Tokens& code) {
   if (!code.has("function checkField(") && !code.has("g1_mulAccC(")) return false;
   if (!code.has("lt(v, r)") && !code.has("lt(v, q)")) return true;
   std::set<std::string_view> offsets;
-  for (const Tokens::Match& call : code.find_all("checkField(calldataload(add(@, #)))")) {
+  for (const SourceTokens::Match& call : code.find_all("checkField(calldataload(add(@, #)))")) {
     offsets.insert(call[1]);
   }
   for (std::size_t i = key.public_count(); i-- > 0;) {
@@ -44,7 +44,8 @@ bool omits_range_check(const Key& key, const Tokens& code) {
 
 // Without a range check, the verifier accepts x + r in place of the signal x. A contract that
 // stores x as a nullifier then takes x + r for a new one.
-void audit_range_of_groth16_signals(const Key& key, const Tokens& code, Report& report) {
+void audit_range_of_groth16_signals(const AuditedKey& key, const SourceTokens& code,
+                                    Report& report) {
   const std::string order = circom::decimal_modulus<math::Fr>();
   const std::string order_in_hex = fmt::format(
       "0x{:016x}", fmt::join(math::Fr::kModulus.rbegin(), math::Fr::kModulus.rend(), ""));
@@ -64,7 +65,7 @@ void audit_range_of_groth16_signals(const Key& key, const Tokens& code, Report& 
   }
 }
 
-void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
+void audit_plonkish_code(const AuditedKey& key, const SourceTokens& code, Report& report) {
   if (code.has("keccak256(add(pProof, pA), 192)")) {
     report.error("weak_transcript", key.file,
                  fmt::format("like contracts of snarkjs up to 0.4.15, it does not hash the public "
@@ -87,7 +88,7 @@ void audit_plonkish_code(const Key& key, const Tokens& code, Report& report) {
 
 // Repeats the contract's own warnings. Its export saw the .zkey, which shows more flaws than the
 // numbers in the contract.
-void audit_exported_warnings(const File& contract, Report& report) {
+void audit_exported_warnings(const AuditedFile& contract, Report& report) {
   constexpr std::string_view kMark = "// WARNING: ";
   std::string_view text = base::as_text(contract.bytes);
   for (auto at = text.find(kMark); at != std::string_view::npos; at = text.find(kMark)) {
@@ -102,9 +103,9 @@ void audit_exported_warnings(const File& contract, Report& report) {
 
 }  // namespace
 
-void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
+void audit_contract_code(const AuditedKey& contract, bool is_strict, Report& report) {
   audit_exported_warnings(contract.file, report);
-  const Tokens code(base::as_text(contract.file.bytes));
+  const SourceTokens code(base::as_text(contract.file.bytes));
   if (math::Fq::kBytes > 32 && !code.has(solidity::kPackedKey)) {
     return report.error("wrong_curve", contract.file,
                         fmt::format("its code is for BN254 and its key for {}, as snarkjs exports "
@@ -112,7 +113,7 @@ void audit_contract_code(const Key& contract, bool is_strict, Report& report) {
                                     math::curve_constants::kTitle, kExportAgain));
   }
   const std::string exported = solidity::contract_for(contract.json);
-  if (code.has_code_of(Tokens(exported))) {
+  if (code.has_code_of(SourceTokens(exported))) {
     report.checked.push_back(fmt::format("{} has the code that zkp exports.", contract.file.name));
     return;
   }

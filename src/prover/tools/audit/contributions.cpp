@@ -8,7 +8,7 @@
 
 namespace zkp::prover::tools::audit::inline ZKP_CURVE {
 
-void audit_contributions(const File& file, const systems::CeremonyRecord& record,
+void audit_contributions(const AuditedFile& file, const systems::CeremonyRecord& record,
                          const ContributionChecks& checks, Report& report) {
   if (record.secret_count == 0) return;
   const auto [unknown_count, weak, skipped_beacons, is_unfinished] =

@@ -8,9 +8,9 @@
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   namespace systems = zkp::prover::systems;
   const zkp::base::ByteView file(data, size);
-  for (const systems::Evidence& evidence :
-       {systems::Evidence{.zkey = file}, systems::Evidence{.ptau = file},
-        systems::Evidence{.verification_key_json = zkp::base::as_text(file)}}) {
+  for (const systems::KeyEvidence& evidence :
+       {systems::KeyEvidence{.zkey = file}, systems::KeyEvidence{.ptau = file},
+        systems::KeyEvidence{.verification_key_json = zkp::base::as_text(file)}}) {
     const auto flaws = zkp::prover::engine::find_flaws(evidence);
     if (!flaws.ok()) continue;
     for (const systems::Flaw& flaw : *flaws) {

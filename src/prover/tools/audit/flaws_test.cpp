@@ -50,7 +50,7 @@ std::string kinds_of(const systems::Flaws& flaws) {
   }
   return kinds;
 }
-std::string verdict(const systems::Evidence& evidence) {
+std::string verdict(const systems::KeyEvidence& evidence) {
   return kinds_of(find_flaws(evidence).value());
 }
 

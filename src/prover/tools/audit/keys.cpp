@@ -13,45 +13,46 @@
 namespace zkp::prover::tools::audit::inline ZKP_CURVE {
 namespace {
 
-base::Result<Key> key_of_json(const File& file, Key::Form form, std::string_view text) {
+base::Result<AuditedKey> key_of_json(const AuditedFile& file, AuditedKey::Form form,
+                                     std::string_view text) {
   const systems::ProofSystem& system =
       engine::system_named(engine::this_curve(), engine::system_of_json(text).name());
   ZKP_TRY(std::string json, system.normalize_verification_key(text));
-  return Key{file, form, key_setup_of(system), std::move(json)};
+  return AuditedKey{file, form, key_setup_of(system), std::move(json)};
 }
 
-base::Result<Key> read_key(const File& file, Key::Form form) {
+base::Result<AuditedKey> read_key(const AuditedFile& file, AuditedKey::Form form) {
   const std::string_view text = base::as_text(file.bytes);
-  if (form == Key::Form::json) return key_of_json(file, form, text);
-  if (form == Key::Form::zkey) {
+  if (form == AuditedKey::Form::json) return key_of_json(file, form, text);
+  if (form == AuditedKey::Form::zkey) {
     const auto& system =
         engine::system_named(engine::this_curve(), engine::system_of_key(file.bytes).name());
     ZKP_TRY(std::string json, system.verification_key_json(file.bytes));
     const auto stored = systems::groth16::StoredKey::open(file.bytes);
-    return Key{file, form, key_setup_of(system), std::move(json),
-               stored.ok() && (*stored)->is_from_arkworks};
+    return AuditedKey{file, form, key_setup_of(system), std::move(json),
+                      stored.ok() && (*stored)->is_from_arkworks};
   }
   if (text.size() > solidity::kMaxContractBytes) {
     return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("a contract of {} bytes, want at most {}", text.size(),
                                    solidity::kMaxContractBytes)};
   }
-  ZKP_TRY(const std::string json, solidity::key_in_contract(solidity::Tokens(text)));
+  ZKP_TRY(const std::string json, solidity::key_in_contract(solidity::SourceTokens(text)));
   return key_of_json(file, form, json);
 }
 
 }  // namespace
 
-std::size_t Key::public_count() const {
+std::size_t AuditedKey::public_count() const {
   return nlohmann::json::parse(json).at("nPublic").get<std::size_t>();
 }
 
-base::Result<std::vector<Key>> read_keys(const Files& files) {
-  std::vector<Key> keys;
-  for (const auto& [list, form] : {std::pair(&files.zkeys, Key::Form::zkey),
-                                   std::pair(&files.verification_keys, Key::Form::json),
-                                   std::pair(&files.contracts, Key::Form::contract)}) {
-    for (const File& file : *list) {
+base::Result<std::vector<AuditedKey>> read_keys(const AuditedFiles& files) {
+  std::vector<AuditedKey> keys;
+  for (const auto& [list, form] : {std::pair(&files.zkeys, AuditedKey::Form::zkey),
+                                   std::pair(&files.verification_keys, AuditedKey::Form::json),
+                                   std::pair(&files.contracts, AuditedKey::Form::contract)}) {
+    for (const AuditedFile& file : *list) {
       auto key = read_key(file, form);
       if (!key.ok()) return file.add_name(std::move(key).error());
       keys.push_back(*std::move(key));

@@ -11,10 +11,10 @@
 namespace zkp::prover::tools::audit::inline ZKP_CURVE {
 
 // The verification key in a .zkey, in a JSON file or in a contract.
-struct Key {
+struct AuditedKey {
   enum class Form : std::uint8_t { zkey, json, contract };
 
-  const File& file;
+  const AuditedFile& file;
   Form form;
   const KeySetup& setup;
   std::string json;  // All forms are converted to the JSON that snarkjs exports.
@@ -28,7 +28,7 @@ struct Key {
 };
 
 // The keys of .zkey files come first. REQUIRES: `files` outlives the result.
-base::Result<std::vector<Key>> read_keys(const Files& files);
+base::Result<std::vector<AuditedKey>> read_keys(const AuditedFiles& files);
 
 // Lists the members in which two verification keys differ, such as "vk_delta_2, IC", or returns "".
 // It skips vk_alphabeta_12, which follows from alpha and beta.

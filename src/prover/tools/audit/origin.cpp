@@ -18,7 +18,7 @@ namespace {
 
 // Turns the result of a check into a line of the report. Returns whether it has passed.
 template <class T>
-base::Result<bool> record(const base::Result<T>& check, const char* kind, const File& file,
+base::Result<bool> record(const base::Result<T>& check, const char* kind, const AuditedFile& file,
                           std::string passed, Report& report) {
   if (check.ok()) {
     report.checked.push_back(std::move(passed));
@@ -31,8 +31,8 @@ base::Result<bool> record(const base::Result<T>& check, const char* kind, const 
 
 // Checks a .zkey, and returns its number of wires. For Groth16, points at infinity are left to
 // engine::find_flaws().
-base::Result<std::uint64_t> check_all_sections(const Key& key, std::optional<base::ByteView> r1cs,
-                                               const Job& job) {
+base::Result<std::uint64_t> check_all_sections(const AuditedKey& key,
+                                               std::optional<base::ByteView> r1cs, const Job& job) {
   if (!key.is_groth16()) {
     ZKP_TRY(const systems::KeyFacts facts,
             key.setup.proof_system().check_key({r1cs, key.file.bytes}, job));
@@ -44,8 +44,8 @@ base::Result<std::uint64_t> check_all_sections(const Key& key, std::optional<bas
   return facts.sizes.wire_count;
 }
 
-base::Status audit_program(const File& wasm, std::uint64_t wire_count, const File& other,
-                           Report& report) {
+base::Status audit_program(const AuditedFile& wasm, std::uint64_t wire_count,
+                           const AuditedFile& other, Report& report) {
   const auto program = engine::this_curve().read_program(wasm.bytes, {});
   if (!program.ok()) return wasm.add_name(program.error());
   const std::uint64_t size = (*program)->wire_count();
@@ -60,7 +60,8 @@ base::Status audit_program(const File& wasm, std::uint64_t wire_count, const Fil
 }
 
 // Returns the verification key that a setup makes. For Groth16, it gets the delta of `key`.
-base::Result<std::string> key_made_again(const Key& key, const SetupFiles& files, const Job& job) {
+base::Result<std::string> key_made_again(const AuditedKey& key, const SetupFiles& files,
+                                         const Job& job) {
   if (!key.is_groth16()) {
     const base::Append discard = [](base::ByteView) { return base::Status(); };
     ZKP_TRY(SetupResult result, key.setup.write_key(files, kUsualSetupMemoryBytes, discard, job));
@@ -74,7 +75,7 @@ base::Result<std::string> key_made_again(const Key& key, const SetupFiles& files
   return write_verification_key_json(expected);
 }
 
-base::Status check_made_from(const Key& key, const SetupFiles& files, const Job& job,
+base::Status check_made_from(const AuditedKey& key, const SetupFiles& files, const Job& job,
                              bool has_chain) {
   if (has_chain) {
     ZKP_CHECK(key.setup.verify_origin(files.r1cs, files.ptau, key.file.bytes, job));
@@ -89,15 +90,15 @@ base::Status check_made_from(const Key& key, const SetupFiles& files, const Job&
 }
 
 // Makes the checks that need no setup. `has_chain` says that the key is a .zkey with contributions.
-base::Status audit_without_setup(const Key& key, const Files& files, bool has_chain, const Job& job,
-                                 Report& report) {
+base::Status audit_without_setup(const AuditedKey& key, const AuditedFiles& files, bool has_chain,
+                                 const Job& job, Report& report) {
   if (has_chain) {
     const auto chain = trusted_setup::verify_contributions(key.file.bytes, job.stop, job.progress);
     ZKP_CHECK(record(chain, "invalid_ceremony", key.file,
                      fmt::format("The contributions to {} lead to its delta.", key.file.name),
                      report));
   }
-  if (!files.r1cs || key.form == Key::Form::zkey) return {};
+  if (!files.r1cs || key.form == AuditedKey::Form::zkey) return {};
   const auto layout = circom::R1csLayout::parse(files.r1cs->bytes);
   if (!layout.ok()) return files.r1cs->add_name(layout.error());
   if (layout->public_count() != key.public_count()) {
@@ -110,7 +111,8 @@ base::Status audit_without_setup(const Key& key, const Files& files, bool has_ch
 
 }  // namespace
 
-base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job, Report& report) {
+base::Result<bool> audit_zkey(const AuditedKey& key, const AuditedFiles& files, const Job& job,
+                              Report& report) {
   const auto with_circuit =
       files.r1cs ? std::optional(check_all_sections(key, files.r1cs->bytes, job)) : std::nullopt;
   const auto wires =
@@ -131,9 +133,9 @@ base::Result<bool> audit_zkey(const Key& key, const Files& files, const Job& job
   return true;
 }
 
-base::Status audit_origin(const Key& key, const Files& files, const File* ptau, const Job& job,
-                          Report& report) {
-  const bool is_groth16 = key.is_groth16(), is_zkey = key.form == Key::Form::zkey;
+base::Status audit_origin(const AuditedKey& key, const AuditedFiles& files, const AuditedFile* ptau,
+                          const Job& job, Report& report) {
+  const bool is_groth16 = key.is_groth16(), is_zkey = key.form == AuditedKey::Form::zkey;
   const bool has_chain =
       is_groth16 && is_zkey && !key.is_from_arkworks &&
       systems::groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;

@@ -52,7 +52,7 @@ const PublicCeremony kPublicCeremonies[] = {
 
 std::span<const PublicCeremony> public_ceremonies() { return kPublicCeremonies; }
 
-base::Status audit_public_origin(const File& ptau, StatedPowers powers, const Job& job,
+base::Status audit_public_origin(const AuditedFile& ptau, StatedPowers powers, const Job& job,
                                  Report& report, std::span<const PublicCeremony> ceremonies) {
   for (const PublicCeremony& ceremony : ceremonies) {
     const std::size_t index = powers.of_file - ceremony.first_power;

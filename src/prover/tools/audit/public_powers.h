@@ -25,7 +25,7 @@ struct StatedPowers {
 
 // Reports whether a .ptau is a published file of a public ceremony, and warns if it only has the
 // name of one. It hashes the file if the powers in its header allow that. Fails with cancelled.
-base::Status audit_public_origin(const File& ptau, StatedPowers powers, const Job& job,
+base::Status audit_public_origin(const AuditedFile& ptau, StatedPowers powers, const Job& job,
                                  Report& report,
                                  std::span<const PublicCeremony> ceremonies = public_ceremonies());
 

@@ -76,7 +76,7 @@ TEST(Secrecy, AVerdictJudgesProductsAndTheMiddleToo) {
   EXPECT_EQ(systems::judge_secrets(record_of("a!b|"), options).unknown_count, 1U);
 }
 
-std::string flaws_of(std::string_view contributions, const systems::Evidence& evidence,
+std::string flaws_of(std::string_view contributions, const systems::KeyEvidence& evidence,
                      std::string_view delta = "") {
   const auto point_of = [](std::string_view text) {
     return record_of(text).contributions.back().products[0];

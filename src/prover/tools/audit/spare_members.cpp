@@ -24,7 +24,7 @@ bool has_same_numbers(const nlohmann::json& got, const nlohmann::json& want) {
 
 }  // namespace
 
-void audit_spare_members(const Key& key, Report& report) {
+void audit_spare_members(const AuditedKey& key, Report& report) {
   constexpr std::size_t kMaxListed = 20, kMaxNameBytes = 60;
   const nlohmann::json given = base::parse_json(base::as_text(key.file.bytes)).value();
   const nlohmann::json implied = nlohmann::json::parse(key.json);

@@ -9,11 +9,11 @@
 namespace zkp::prover::tools::audit::inline ZKP_CURVE {
 namespace {
 
-void list_part(const File& file, std::string_view part, Report& report) {
+void list_part(const AuditedFile& file, std::string_view part, Report& report) {
   report.not_checked.push_back(fmt::format("In {}: {}.", file.name, part));
 }
 
-void list_other_sections(const File& file, const std::function<bool(std::uint32_t)>& is_read,
+void list_other_sections(const AuditedFile& file, const std::function<bool(std::uint32_t)>& is_read,
                          Report& report) {
   constexpr std::uint64_t kSectionHeadBytes = 12;
   const circom::Outline outline = circom::outline_of(file.bytes).value();
@@ -27,7 +27,7 @@ void list_other_sections(const File& file, const std::function<bool(std::uint32_
   list_part(file, fmt::format("{} bytes after the last section", file.bytes.size() - end), report);
 }
 
-void list_parts_of_zkey(const Key& key, Report& report) {
+void list_parts_of_zkey(const AuditedKey& key, Report& report) {
   if (!base::as_text(key.file.bytes).starts_with(circom::kZkeyFile.magic))
     return list_part(key.file, "the matrix C and the six counts beside the matrices", report);
   list_other_sections(
@@ -39,7 +39,7 @@ void list_parts_of_zkey(const Key& key, Report& report) {
       report);
 }
 
-void list_parts_of_ptau(const File& ptau, Report& report) {
+void list_parts_of_ptau(const AuditedFile& ptau, Report& report) {
   constexpr std::uint32_t kContributions = 7, kFirstBases = 12, kLastBases = 15;
   const auto layout = circom::PtauLayout::parse_whole(ptau.bytes);
   const bool has_bases = layout.ok() && layout->has_bases();
@@ -58,10 +58,11 @@ void list_parts_of_ptau(const File& ptau, Report& report) {
 
 }  // namespace
 
-void list_unread_parts(const Files& files, std::span<const Key> keys, Report& report) {
-  for (const Key& key : keys) {
-    if (key.form == Key::Form::zkey) list_parts_of_zkey(key, report);
-    if (key.form == Key::Form::contract) {
+void list_unread_parts(const AuditedFiles& files, std::span<const AuditedKey> keys,
+                       Report& report) {
+  for (const AuditedKey& key : keys) {
+    if (key.form == AuditedKey::Form::zkey) list_parts_of_zkey(key, report);
+    if (key.form == AuditedKey::Form::contract) {
       list_part(key.file, "comments, strings, pragmas and the name of the contract", report);
     }
   }

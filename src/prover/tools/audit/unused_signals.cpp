@@ -57,12 +57,13 @@ base::Result<std::string> find_unused_outputs(base::ByteView mapped_r1cs) {
   return describe_unused_outputs(uses, {});
 }
 
-base::Status audit_public_signals(const Files& files, const Key* zkey, Report& report) {
+base::Status audit_public_signals(const AuditedFiles& files, const AuditedKey* zkey,
+                                  Report& report) {
   if (!files.r1cs && zkey == nullptr) {
     report.needs_file("Whether constraints use each public signal: give the .r1cs.");
     return {};
   }
-  const File& file = files.r1cs ? *files.r1cs : zkey->file;
+  const AuditedFile& file = files.r1cs ? *files.r1cs : zkey->file;
   const auto uses = files.r1cs ? uses_in_r1cs(file.bytes) : zkey->setup.wire_uses(file.bytes);
   if (!uses.ok()) return file.add_name(uses.error());
   std::vector<std::string> names;

@@ -47,10 +47,10 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(const systems::Loa
   Job quiet = job.unwatched();
   quiet.threads = static_cast<unsigned>(options.threads);
   const auto prove = [&] { return engine::prove(key, witness, quiet); };
-  std::vector<base::Result<statement::Proof>> proofs;
+  std::vector<base::Result<statement::JsonProof>> proofs;
   reset_peak_memory();
   const Measurement timing = measure(options.runs, [&] {
-    std::vector<std::future<base::Result<statement::Proof>>> others;
+    std::vector<std::future<base::Result<statement::JsonProof>>> others;
     for (int i = 1; i < options.at_once; ++i)
       others.push_back(std::async(std::launch::async, prove));
     proofs.push_back(prove());

@@ -89,7 +89,8 @@ Json json_of(const EncodedProof& proof) {
 
 // Verifies the proof if there is a key, and otherwise checks that its points are in their groups.
 base::Status check_proof(const engine::Curve& curve, const Documents& documents,
-                         const statement::Proof& proof, const systems::VerifierOptions& options) {
+                         const statement::JsonProof& proof,
+                         const systems::VerifierOptions& options) {
   const systems::ProofSystem& groth16 = engine::system_named(curve, statement::kGroth16);
   if (!documents.verification_key) return groth16.check_proof_points(proof.proof_json);
   ZKP_TRY(const auto verifier, groth16.verifier(*documents.verification_key, options));

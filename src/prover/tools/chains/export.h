@@ -14,7 +14,7 @@ namespace zkp::prover::tools::chains {
 // The JSON files to export. REQUIRES: At least one of the two members is present.
 struct Documents {
   std::optional<std::string> verification_key;
-  std::optional<statement::Proof> proof;
+  std::optional<statement::JsonProof> proof;
 };
 
 // Returns the object that docs/guides/verifiers.md#other-chains describes, with bytes as

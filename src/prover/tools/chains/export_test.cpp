@@ -28,7 +28,7 @@ std::pair<Reason, Subject> blame_of(const base::Result<nlohmann::ordered_json>& 
 
 Documents files_of(const std::string& prefix) {
   return {test_text(prefix + "verification_key.json"),
-          statement::Proof{test_text(prefix + "proof.json"), test_text("public.json")}};
+          statement::JsonProof{test_text(prefix + "proof.json"), test_text("public.json")}};
 }
 
 // Returns a key of test/data with other points for its signals.
@@ -60,7 +60,7 @@ TEST(ChainExport, CompressesBn254AsArkworks) {
 TEST(ChainExport, NegatesOnlyTheProofsFirstPointForSolana) {
   json proof = json::parse(test_text("proof.json"));
   proof["pi_a"] = proof["pi_c"] = kMinusGenerator;
-  const auto result = exported("solana", {{}, statement::Proof{proof.dump(), R"(["258"])"}});
+  const auto result = exported("solana", {{}, statement::JsonProof{proof.dump(), R"(["258"])"}});
   EXPECT_EQ(result->at("proof")["a"], zeros(31) + "01" + zeros(31) + "02");
   EXPECT_THAT(result->at("proof")["c"].get<std::string>(), testing::EndsWith("d87cfd45"));
   EXPECT_EQ(result->at("public_signals")["bytes"], zeros(30) + "0102");
@@ -142,8 +142,8 @@ TEST(ChainExport, KnowsThatSuiTakesEightSignals) {
     return key_with("", std::vector(count + 1, kGenerator));
   };
   const auto proof = [](std::size_t count) {
-    return Documents{{},
-                     statement::Proof{test_text("proof.json"), json(std::vector(count, 1)).dump()}};
+    return Documents{
+        {}, statement::JsonProof{test_text("proof.json"), json(std::vector(count, 1)).dump()}};
   };
   EXPECT_TRUE(exported("sui", key(8)).ok() && exported("sui", proof(8)).ok());
   EXPECT_TRUE(exported("aptos", key(9)).ok() && exported("aptos", proof(9)).ok());

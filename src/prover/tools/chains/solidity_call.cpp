@@ -47,7 +47,7 @@ Parameters parameters_of_proof(std::string_view system, const Words& words) {
 
 }  // namespace
 
-base::Result<ordered_json> solidity_call(const statement::Proof& proof) {
+base::Result<ordered_json> solidity_call(const statement::JsonProof& proof) {
   const systems::ProofSystem& system = engine::system_of_json(proof.proof_json);
   ZKP_CHECK(system.check_proof_points(proof.proof_json));
   // The proof system knows the order of the words. The last list of its text has the signals.

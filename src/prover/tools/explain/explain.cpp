@@ -13,10 +13,10 @@ using circom::ConstraintSystem;
 using Wires = std::vector<std::uint32_t>;
 
 // The known values of a circuit's signals, and the signal that represents each wire.
-class Values {
+class SignalValues {
  public:
   // Takes the values from a witness, so only signals with a wire get one.
-  Values(Symbols symbols, const circom::Witness& witness)
+  SignalValues(Symbols symbols, const circom::Witness& witness)
       : symbols_(symbols), values_(symbols.size()), has_value_(symbols.size()) {
     for (Label label = 0; label < symbols.size(); ++label) {
       if (const auto wire = symbols[label].wire) set(label, witness.reveal()[*wire]);
@@ -25,7 +25,7 @@ class Values {
   }
 
   // Takes the value of every assigned signal from a trace, even if circom has removed its wire.
-  Values(Symbols symbols, const Trace& trace)
+  SignalValues(Symbols symbols, const TracedRun& trace)
       : symbols_(symbols), values_(symbols.size()), has_value_(symbols.size()) {
     for (Label label = 0; label < symbols.size(); ++label) {
       if (trace.is_assigned(label)) set(label, trace.values.reveal()[label]);
@@ -151,7 +151,8 @@ bool is_simplified(const ConstraintSystem& system) {
   return system.label_count > system.wire_count;
 }
 
-void set_inputs(Explanation& explanation, const Values& values, std::span<const Label> inputs) {
+void set_inputs(Explanation& explanation, const SignalValues& values,
+                std::span<const Label> inputs) {
   explanation.inputs = values.list(inputs);
   explanation.input_names = as_ranges(values.names_of(inputs));
 }
@@ -173,7 +174,7 @@ std::size_t shorten_stack(std::vector<T>& stack) {
 // Returns the input signals. circom 2 numbers signals like wires, beginning with the outputs and
 // inputs, and may remove private inputs. circom 0.5 numbers signals in order of declaration.
 std::vector<Label> inputs_of(const ConstraintSystem& system, Symbols symbols,
-                             const Values& values) {
+                             const SignalValues& values) {
   const bool is_in_order = std::ranges::is_sorted(system.wire_labels);
   const std::uint64_t first = std::uint64_t{1} + system.public_output_count;
   const std::uint64_t end =
@@ -213,7 +214,7 @@ std::string_view enclosing_instance(Symbols symbols, const Owners& owners,
 // of its instance and of that instance's components. If all belong to one component, as in
 // `c.out === 1`, the order decides: circom lists an instance's constraints before its components'.
 void find_instance_as_written(Explanation& explanation, const ConstraintSystem& system,
-                              std::size_t constraint, Symbols symbols, const Values& values) {
+                              std::size_t constraint, Symbols symbols, const SignalValues& values) {
   constexpr std::size_t kMaxFollowing = 10'000;
   const Owners owners(symbols);
   const auto instance_at = [&](std::size_t index) {
@@ -238,7 +239,7 @@ void find_instance_as_written(Explanation& explanation, const ConstraintSystem& 
 // returns the signal among them that is calculated last.
 template <class LastOf>
 Explanation describe_broken(const ConstraintSystem& system, std::span<const std::size_t> broken,
-                            Symbols symbols, const Values& values, const LastOf& last_of) {
+                            Symbols symbols, const SignalValues& values, const LastOf& last_of) {
   const Wires wires = wires_of(system, broken[0]);
   const std::vector<Label> labels = values.labels_of(wires);
   Explanation explanation{.failure = Failure::constraint,
@@ -268,7 +269,7 @@ Explanation describe_broken(const ConstraintSystem& system, std::span<const std:
 
 // Returns the name in the circuit's source. circom 2 names the program's functions
 // TEMPLATE_NUMBER_run and FUNCTION_NUMBER.
-std::string source_name(const circom::witness::Image& image, const Call& call) {
+std::string source_name(const circom::witness::Image& image, const ActiveCall& call) {
   if (call.function >= image.function_names.size()) return "";
   std::string name = image.function_names[call.function];
   if (call.instance && name.ends_with("_run")) name.erase(name.rfind('_'));
@@ -290,14 +291,14 @@ std::string_view instance_name(const circom::witness::Image& image, Symbols symb
 void set_stack(Explanation& explanation, const Stop& stop, const circom::witness::Image& image,
                Symbols symbols) {
   struct NumberedCall {
-    const Call* call;
+    const ActiveCall* call;
     std::uint32_t instance;
     std::size_t depth;
   };
   std::vector<NumberedCall> calls;
   std::uint32_t instance = 0;
   std::size_t depth = 0;
-  for (const Call& call : stop.calls) {
+  for (const ActiveCall& call : stop.calls) {
     if (call.instance) {
       instance = *call.instance;
       ++depth;
@@ -310,7 +311,7 @@ void set_stack(Explanation& explanation, const Stop& stop, const circom::witness
   for (const NumberedCall& each : calls) {
     const std::string_view found = instance_name(image, symbols, each.instance, each.depth);
     if (!found.empty()) name = found;
-    const Call& call = *each.call;
+    const ActiveCall& call = *each.call;
     stack.push_back({std::string(name), !call.instance, source_name(image, call), call.line});
   }
   if (stack.empty()) stack.push_back({.instance = "main"});
@@ -319,7 +320,7 @@ void set_stack(Explanation& explanation, const Stop& stop, const circom::witness
 }
 
 // Replaces each signal with the one that it is a copy of, sorts them, and removes duplicates.
-std::vector<Label> originals_of(std::vector<Label> labels, const Trace& trace) {
+std::vector<Label> originals_of(std::vector<Label> labels, const TracedRun& trace) {
   for (Label& label : labels) label = trace.originals[label];
   std::ranges::sort(labels);
   labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
@@ -336,8 +337,8 @@ std::size_t count_among(const std::vector<Label>& labels, const std::vector<Labe
 // as the line's sides. But if circom has replaced one of these signals, the line may be merged into
 // any constraint on their sources. In that case, the most similar constraint is returned.
 std::optional<BrokenConstraint> find_failed_constraint(const ConstraintSystem& system,
-                                                       const Values& values, const Trace& trace,
-                                                       const Stop& stop,
+                                                       const SignalValues& values,
+                                                       const TracedRun& trace, const Stop& stop,
                                                        const Origins::Sources& read,
                                                        const Origins::Sources& sources) {
   const bool is_in_function = !stop.calls.empty() && !stop.calls.back().instance;
@@ -387,18 +388,18 @@ base::Result<Explanation> explain_inputs(const circom::witness::Program& program
                                          const ConstraintSystem* system,
                                          const std::stop_token& stop, const ExplainLimits& limits) {
   const bool finds_copies = system != nullptr && is_simplified(*system);
-  ZKP_TRY(Trace traced, trace(program, inputs,
-                              {.finds_later_copies = finds_copies,
-                               .stop = stop,
-                               .limits = limits.program,
-                               .max_origins = limits.max_origins}));
+  ZKP_TRY(TracedRun traced, trace(program, inputs,
+                                  {.finds_later_copies = finds_copies,
+                                   .stop = stop,
+                                   .limits = limits.program,
+                                   .max_origins = limits.max_origins}));
   // A finished program leaves 0 in the wires that it does not assign.
   for (Label label = 1; !traced.stop && label < symbols.size(); ++label) {
     if (!traced.is_assigned(label) && symbols[label].wire) {
       traced.signal_origins[label] = traced.origins.add_signal(label, Origins::kNone);
     }
   }
-  const Values values(symbols, traced);
+  const SignalValues values(symbols, traced);
   Explanation explanation;
   Origins::Sources sources;
   if (traced.stop) {
@@ -442,7 +443,7 @@ base::Result<Explanation> explain_inputs(const circom::witness::Program& program
 
 Explanation explain_witness(const circom::Witness& witness, Symbols symbols,
                             const ConstraintSystem& system) {
-  const Values values(symbols, witness);
+  const SignalValues values(symbols, witness);
   const std::vector<std::size_t> broken = values.find_broken(system);
   ZKP_ASSERT(!broken.empty());
   std::vector<Label> inputs, removed;

@@ -22,7 +22,7 @@ struct SignalValue {
   std::optional<Fr> value;
 };
 
-struct Term {
+struct ShownTerm {
   Fr coefficient;
   std::uint32_t wire = 0;
   std::string signal;  // Wire 0 is called "one".
@@ -30,7 +30,7 @@ struct Term {
 };
 
 struct LinearCombination {
-  Listed<Term> terms;
+  Listed<ShownTerm> terms;
   Fr value;
 };
 

@@ -19,22 +19,22 @@ constexpr const char* kOtherLevel =
     "it was compiled with another of --O0, --O1 and --O2, or from another version of the circuit";
 
 // The properties on which all files of a circuit must agree.
-struct Shape {
+struct CircuitSizes {
   const char* file;
   std::uint64_t signal_count;  // This count includes the constant 1. It is 0 if unknown.
   std::uint64_t wire_count;
   std::vector<std::uint64_t> labels;  // The label of each wire, or empty if they are unknown.
 };
 
-Shape shape_of(const circom::ConstraintSystem& system) {
+CircuitSizes shape_of(const circom::ConstraintSystem& system) {
   // The label count of a file without labels is meaningless.
   const bool has_labels = !system.wire_labels.empty() || system.label_count >= system.wire_count;
   return {"constraint system", has_labels ? system.label_count : 0, system.wire_count,
           system.wire_labels};
 }
 
-Shape shape_of(const circom::witness::Image& program) {
-  Shape shape{"witness program", 0, program.witness_size, {}};
+CircuitSizes shape_of(const circom::witness::Image& program) {
+  CircuitSizes shape{"witness program", 0, program.witness_size, {}};
   if (!program.signals) return shape;
   shape.signal_count = program.signals->count;
   const base::Bytes labels = circom::witness::initial_bytes(
@@ -49,7 +49,7 @@ base::Error mismatch(Subject subject, std::string_view text) {
   return base::fault_in(subject, base::Reason::mismatch, text);
 }
 
-base::Status check_counts(Subject subject, const Shape& shape, const Shape& other) {
+base::Status check_counts(Subject subject, const CircuitSizes& shape, const CircuitSizes& other) {
   if (shape.signal_count != other.signal_count && shape.signal_count != 0 &&
       other.signal_count != 0) {
     return mismatch(subject,
@@ -61,18 +61,18 @@ base::Status check_counts(Subject subject, const Shape& shape, const Shape& othe
                                        other.file, other.wire_count, kOtherLevel));
 }
 
-base::Error other_signal(Subject subject, std::size_t wire, const Shape& other) {
+base::Error other_signal(Subject subject, std::size_t wire, const CircuitSizes& other) {
   return mismatch(subject, fmt::format("its wire {} is another signal than in the {}: {}", wire,
                                        other.file, kOtherLevel));
 }
 
-base::Status check_symbols(std::span<Symbol> symbols, const Shape& other) {
+base::Status check_symbols(std::span<Symbol> symbols, const CircuitSizes& other) {
   std::size_t same = 0;  // The number of leading wires that are the same signals in both files.
   while (same < other.labels.size() && other.labels[same] < symbols.size() &&
          symbols[static_cast<Label>(other.labels[same])].wire == same) {
     ++same;
   }
-  Shape shape{"symbols", symbols.size(), 1, {}};
+  CircuitSizes shape{"symbols", symbols.size(), 1, {}};
   for (Symbol& symbol : symbols) {
     if (same == other.wire_count && symbol.wire >= same) symbol.wire.reset();
     if (symbol.wire) shape.wire_count = std::max(shape.wire_count, *symbol.wire + std::uint64_t{1});
@@ -116,7 +116,7 @@ base::Status fit_symbols(std::span<Symbol> symbols, const circom::ConstraintSyst
 
 base::Status check_fit(const circom::ConstraintSystem& system,
                        const circom::witness::Image& program) {
-  const Shape shape = shape_of(system), other = shape_of(program);
+  const CircuitSizes shape = shape_of(system), other = shape_of(program);
   ZKP_CHECK(check_counts(Subject::r1cs, shape, other));
   for (std::size_t wire = 0; wire < std::min(shape.labels.size(), other.labels.size()); ++wire) {
     if (shape.labels[wire] != other.labels[wire]) return other_signal(Subject::r1cs, wire, other);

@@ -15,7 +15,7 @@ Json json_of(const SignalValue& signal) {
           {"value", signal.value ? Json(signal.value->to_decimal()) : Json()}};
 }
 
-Json json_of(const Term& term) {
+Json json_of(const ShownTerm& term) {
   return {{"coefficient", term.coefficient.to_decimal()},
           {"wire", term.wire},
           {"name", term.signal},

@@ -14,7 +14,7 @@ constexpr std::uint8_t kAddOpcode = 0x6a, kMultiplyOpcode = 0x6c;
 constexpr std::size_t kMaxIndices = 16;
 
 // What is known about a register: its value is `base` plus `offset` if all its array indices are 0.
-struct Address {
+struct KnownAddress {
   std::uint16_t base = 0;
   std::uint32_t offset = 0;
   bool is_exact = false;
@@ -28,7 +28,7 @@ bool sets_register(Kind kind) {
          kind == Kind::field_to_integer;
 }
 
-Address combine_addresses(std::uint8_t opcode, Address a, const Address& b) {
+KnownAddress combine_addresses(std::uint8_t opcode, KnownAddress a, const KnownAddress& b) {
   if (opcode == kAddOpcode && (a.base == 0 || b.base == 0)) {
     a.base = std::max(a.base, b.base);
     a.offset += b.offset;
@@ -45,23 +45,23 @@ Address combine_addresses(std::uint8_t opcode, Address a, const Address& b) {
 
 // Follows the registers through a function. Jumps are ignored, because circom calculates each
 // address just before it is used.
-class Addresses {
+class AddressTracker {
  public:
-  Addresses(std::span<const Instruction> body, std::uint16_t locals) : locals_(locals) {
+  AddressTracker(std::span<const Instruction> body, std::uint16_t locals) : locals_(locals) {
     const auto works_on_elements = [](const Instruction& i) { return i.kind >= Kind::field; };
     for (auto i = std::ranges::find_if(body, works_on_elements); i != body.end(); ++i) {
       if (sets_register(i->kind) && i->to <= locals) changing_locals_.insert(i->to);
     }
   }
 
-  [[nodiscard]] Address in_register(std::uint16_t number) const {
+  [[nodiscard]] KnownAddress in_register(std::uint16_t number) const {
     if (number == 0) return {.is_exact = true};
     if (const auto found = values_.find(number); found != values_.end()) return found->second;
     return {};
   }
 
-  [[nodiscard]] Address operand(const Instruction& i, std::size_t position) const {
-    Address address = in_register(i.registers[position]);
+  [[nodiscard]] KnownAddress operand(const Instruction& i, std::size_t position) const {
+    KnownAddress address = in_register(i.registers[position]);
     address.offset += static_cast<std::uint32_t>(i.offsets[position]);
     return address;
   }
@@ -70,12 +70,12 @@ class Addresses {
   [[nodiscard]] bool is_in_loop(const Instruction& copy) const {
     return changing_locals_.contains(copy.registers[0]);
   }
-  [[nodiscard]] const Address& loop_count() const { return loop_count_; }
+  [[nodiscard]] const KnownAddress& loop_count() const { return loop_count_; }
 
   void step(const Instruction& i) {
     if (i.kind == Kind::store) stored_at(i) = operand(i, 1).indices;
     if (!sets_register(i.kind)) return;
-    Address result;
+    KnownAddress result;
     if (i.kind == Kind::load && operand(i, 0).is_exact) result.indices = stored_at(i);
     if (i.kind == Kind::move) result = operand(i, 0);
     if (i.kind == Kind::integer) result = combine_addresses(i.detail, operand(i, 0), operand(i, 1));
@@ -89,7 +89,7 @@ class Addresses {
 
  private:
   std::vector<const Instruction*>& stored_at(const Instruction& access) {
-    const Address address = operand(access, 0);
+    const KnownAddress address = operand(access, 0);
     return stored_[{address.base, address.offset}];
   }
 
@@ -97,8 +97,8 @@ class Addresses {
   std::set<std::uint16_t> changing_locals_;  // The locals that are set after the prologue.
   // The indices that circom 0.5 has stored in memory, by the base and offset of their address.
   std::map<std::pair<std::uint16_t, std::uint32_t>, std::vector<const Instruction*>> stored_;
-  std::unordered_map<std::uint16_t, Address> values_;
-  Address loop_count_;  // The latest constant that was assigned to a local.
+  std::unordered_map<std::uint16_t, KnownAddress> values_;
+  KnownAddress loop_count_;  // The latest constant that was assigned to a local.
 };
 
 }  // namespace
@@ -109,14 +109,14 @@ PossibleWrites::PossibleWrites(const circom::witness::Code& code,
                                const circom::witness::Function& function) {
   const auto body =
       std::span(code.instructions).subspan(function.start, function.end - function.start);
-  Addresses addresses(body, function.locals);
-  const auto add = [&](const Instruction& i, const Address& to, const Address& size) {
+  AddressTracker addresses(body, function.locals);
+  const auto add = [&](const Instruction& i, const KnownAddress& to, const KnownAddress& size) {
     if (to.base == 0 && to.is_exact) return;  // Constant addresses belong to the runtime.
     for (const Instruction* index : to.indices) positions_by_index_[index] = writes_.size();
     const bool is_exact = to.is_exact && size.is_exact && size.base == 0;
     writes_.push_back({&i, to.base, to.offset, is_exact ? size.offset : 0});
   };
-  const Address one{.offset = 1, .is_exact = true};
+  const KnownAddress one{.offset = 1, .is_exact = true};
   for (const Instruction& i : body) {
     if (i.kind == Kind::field_copy) {
       add(i, addresses.operand(i, 0), addresses.is_in_loop(i) ? addresses.loop_count() : one);

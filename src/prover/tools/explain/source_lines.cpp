@@ -9,7 +9,7 @@ namespace {
 
 using Words = std::set<std::string_view>;
 
-struct Place {
+struct SourcePlace {
   const SourceFile* file = nullptr;
   const SourceFile::Definition* definition = nullptr;
 };
@@ -17,9 +17,9 @@ struct Place {
 // Returns the only definition that the callback accepts. Several count as one if their files have
 // the same text on `line`, as copies of a file do.
 template <class Accept>
-std::optional<Place> find_definition(std::span<const SourceFile> files, std::uint32_t line,
-                                     const Accept& accept) {
-  std::optional<Place> found;
+std::optional<SourcePlace> find_definition(std::span<const SourceFile> files, std::uint32_t line,
+                                           const Accept& accept) {
+  std::optional<SourcePlace> found;
   for (const SourceFile& file : files) {
     for (const SourceFile::Definition& definition : file.definitions()) {
       if (!accept(file, definition)) continue;
@@ -32,7 +32,7 @@ std::optional<Place> find_definition(std::span<const SourceFile> files, std::uin
   return found;
 }
 
-void show_line(Location& location, const Place& place, std::uint32_t line) {
+void show_line(Location& location, const SourcePlace& place, std::uint32_t line) {
   location.name = place.definition->name;
   location.is_function = place.definition->is_function;
   location.file = place.file->path();
@@ -73,7 +73,7 @@ void add_words(std::string_view local_name, Words& words) {
 
 // Returns the line of the only statement that can have produced the constraint, or 0.
 std::uint32_t line_of_constraint(const Explanation& explanation, Symbols symbols,
-                                 const Place& place) {
+                                 const SourcePlace& place) {
   if (!explanation.constraint) return 0;
   const std::string& instance = explanation.stack.front().instance;
   Words wanted, own;

@@ -30,7 +30,7 @@ Fr sample_of(std::uint32_t wire) {
 
 Fr sample_of(const LinearCombination& sum) {
   Fr value;
-  for (const Term& term : sum.terms.items) {
+  for (const ShownTerm& term : sum.terms.items) {
     value += term.wire == 0 ? term.coefficient : term.coefficient * sample_of(term.wire);
   }
   return value;
@@ -172,7 +172,7 @@ Match match_statement(Tokens tokens, const std::set<std::string_view>& own_signa
   if (tokens.size() > kMaxTokens || !equation.difference()) return Match::unknown;
   std::map<std::uint32_t, std::string_view> names;
   for (const LinearCombination* sum : {&constraint.a, &constraint.b, &constraint.c}) {
-    for (const Term& term : sum->terms.items) {
+    for (const ShownTerm& term : sum->terms.items) {
       if (term.wire != 0) names[term.wire] = term.signal;
     }
   }

@@ -28,14 +28,14 @@ std::string value_text(const Fr& value) {
 }
 
 // A coefficient's sign, and the text of its magnitude.
-struct Factor {
+struct SignedText {
   bool is_negative = false;
   std::string text;
 };
 
 // Formats a coefficient, as a fraction if that is short. Fractions arise because circom's --O2
 // divides constraints by their coefficients, which are usually small numbers or powers of two.
-Factor factor_of(const Fr& coefficient) {
+SignedText factor_of(const Fr& coefficient) {
   constexpr int kMaxDoublings = 240, kMaxOdd = 255;
   static_assert(kMaxDoublings + 8 < Fr::kBits, "every denominator must be less than r");
   const auto magnitude = [](const Fr& value) { return is_negative(value) ? -value : value; };
@@ -55,9 +55,9 @@ Factor factor_of(const Fr& coefficient) {
 }
 
 std::string sum_text(const LinearCombination& sum) {
-  const std::vector<Term>& terms = sum.terms.items;
+  const std::vector<ShownTerm>& terms = sum.terms.items;
   std::vector<std::string_view> names;
-  for (const Term& term : terms) names.push_back(term.signal);
+  for (const ShownTerm& term : terms) names.push_back(term.signal);
   const std::vector<std::size_t> shown = choose_shown(names, kMaxShownTerms);
   std::string text;
   for (const std::size_t i : shown) {
@@ -149,7 +149,7 @@ Listed<SignalValue> signals_in(const BrokenConstraint& constraint) {
   Listed<SignalValue> signals;
   std::set<std::string_view> names;
   for (const LinearCombination* sum : {&constraint.a, &constraint.b, &constraint.c}) {
-    for (const Term& term : sum->terms.items) {
+    for (const ShownTerm& term : sum->terms.items) {
       const bool is_new = names.insert(term.signal).second;
       if (term.wire != 0 && is_new) signals.items.push_back({term.signal, term.value});
     }

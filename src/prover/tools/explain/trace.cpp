@@ -46,14 +46,14 @@ bool is_branch(const Instruction& instruction) {
 
 // The code that reports a failure. circom 2 follows each assertion, and since version 2.0.7 also
 // each call, with `if (failed) { buildBufferMessage(text, line); report(); }`.
-struct Report {
+struct FailureCall {
   const Instruction* import = nullptr;
   std::uint32_t line = 0;
 };
 
 // Returns the report that begins at `next`, if any. Each function ends with Kind::leave, so the
 // search cannot run past the function's end.
-Report report_after(const Instruction* next) {
+FailureCall report_after(const Instruction* next) {
   constexpr int kMaxMoves = 4;
   for (int i = 0; i < kMaxMoves && next->kind == Kind::move; ++i) ++next;
   if (!is_branch(*next++)) return {};
@@ -126,7 +126,7 @@ class Tracer final : public circom::witness::Observer {
     }
   }
 
-  Trace& result() { return trace_; }
+  TracedRun& result() { return trace_; }
 
   void enter(std::uint32_t function, std::uint32_t first_argument, const Instruction* return_to,
              base::ByteView memory) override {
@@ -192,7 +192,7 @@ class Tracer final : public circom::witness::Observer {
   static constexpr Id kCalculated = 0x80000000;
 
   struct Frame {
-    Call call;
+    ActiveCall call;
     const Instruction* return_to = nullptr;
     Id condition = Origins::kNone;  // The origin of a condition that holds until the return.
     std::size_t first_branch = 0;
@@ -452,7 +452,7 @@ class Tracer final : public circom::witness::Observer {
                                  base::ByteView memory) {
     if (is_import(i, Import::error)) return fail_in_circom_05(i, arguments, memory);
     if (!reports_error(i)) return nullptr;
-    const Report report = last_test_ != nullptr ? report_after(last_test_ + 1) : Report{};
+    const FailureCall report = last_test_ != nullptr ? report_after(last_test_ + 1) : FailureCall{};
     if (report.import != &i) return nullptr;  // The error is not a failed assertion.
     stop(failed_test(), report.line, memory);
     const bool continues =
@@ -492,7 +492,7 @@ class Tracer final : public circom::witness::Observer {
   void stop(Stop failed, std::uint32_t line, base::ByteView memory) {
     if (trace_.stop) return;
     for (std::size_t i = 0; i < frames_.size(); ++i) {
-      Call call = frames_[i].call;
+      ActiveCall call = frames_[i].call;
       // circom 0.5 does not name its functions, and most of them belong to its runtime.
       const bool belongs_to_circuit =
           image_.compiler == circom::witness::Compiler::circom_2 && !failed.calls.empty();
@@ -519,7 +519,7 @@ class Tracer final : public circom::witness::Observer {
   const circom::witness::SignalMemory signals_;
   const TraceOptions& options_;
   std::vector<bool> is_template_;  // The index is a function's position.
-  Trace trace_;
+  TracedRun trace_;
 
   std::vector<Shadow> shadow_;
   std::vector<bool> is_written_;  // The index is a label. Writes after the stop count too.
@@ -539,8 +539,8 @@ class Tracer final : public circom::witness::Observer {
 
 }  // namespace
 
-base::Result<Trace> trace(const circom::witness::Program& program, const circom::Inputs& inputs,
-                          const TraceOptions& options) {
+base::Result<TracedRun> trace(const circom::witness::Program& program, const circom::Inputs& inputs,
+                              const TraceOptions& options) {
   if (!program.image().signals || !program.image().inputs.are_known()) {
     return base::Error{base::ErrorCode::failed_precondition,
                        "the witness program does not keep its signals where circom's programs do"};

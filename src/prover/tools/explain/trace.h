@@ -15,7 +15,7 @@
 namespace zkp::prover::tools::explain::inline ZKP_CURVE {
 
 // A template or a function that is running.
-struct Call {
+struct ActiveCall {
   std::uint32_t function = 0;  // The function's position in the program's code.
   // The instance of a template, which is unset for a function. For circom 2, it is the label of the
   // instance's first signal. For circom 0.5, it is the number of the component.
@@ -26,13 +26,13 @@ struct Call {
 // The first failure of a program, which this module calls its stop.
 struct Stop {
   Failure failure = Failure::assertion;
-  std::vector<Call> calls;              // The call stack, beginning with `main`.
+  std::vector<ActiveCall> calls;        // The call stack, beginning with `main`.
   std::string file;                     // Only programs of circom 0.5 report the source file.
   Origins::Id origin = Origins::kNone;  // The origin of the tested value.
   std::optional<Comparison> comparison;
 };
 
-struct Trace {
+struct TracedRun {
   std::optional<Stop> stop;  // The stop is unset if the program has run to its end.
   Origins origins;
   // The following vectors are indexed by label. The first two hold the state at the stop, if there
@@ -53,13 +53,13 @@ struct TraceOptions {
   bool finds_later_copies = false;
   std::stop_token stop = {};  // The token cancels the trace. It is unrelated to Stop.
   circom::Limits limits = {};
-  Origins::Id max_origins = Origins::kDefaultMaxSize;  // The size limit of Trace::origins.
+  Origins::Id max_origins = Origins::kDefaultMaxSize;  // The size limit of TracedRun::origins.
 };
 
 // Traces one calculation. Fails with failed_precondition if the layout of the program's memory is
 // unknown, and otherwise like circom::witness::calculate(), except for the failures that a Stop
 // describes.
-base::Result<Trace> trace(const circom::witness::Program& program, const circom::Inputs& inputs,
-                          const TraceOptions& options);
+base::Result<TracedRun> trace(const circom::witness::Program& program, const circom::Inputs& inputs,
+                              const TraceOptions& options);
 
 }  // namespace zkp::prover::tools::explain::inline ZKP_CURVE

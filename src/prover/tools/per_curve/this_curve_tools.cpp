@@ -173,7 +173,7 @@ class ThisCurveTools final : public CurveTools {
   [[nodiscard]] const KeySetup& key_setup(const systems::ProofSystem& system) const override {
     return key_setup_of(system);
   }
-  base::Result<audit::Report> audit(const audit::Files& files, audit::Options options,
+  base::Result<audit::Report> audit(const audit::AuditedFiles& files, audit::AuditOptions options,
                                     const Job& job) const override {
     return audit::audit(files, options, job);
   }

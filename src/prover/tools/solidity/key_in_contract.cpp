@@ -35,8 +35,8 @@ json g2_of_swapped(Numbers parts) {
 // The numeric constants of a contract. finish() reports the first that was missing or ambiguous.
 class Constants {
  public:
-  explicit Constants(const Tokens& contract) {
-    for (const Tokens::Match& match :
+  explicit Constants(const SourceTokens& contract) {
+    for (const SourceTokens::Match& match :
          contract.find_all_of({"constant @ = # ;", "constant private @ = # ;",
                                "constant internal @ = # ;", "constant public @ = # ;"})) {
       values_[std::string(match[0])].push_back(match[1]);
@@ -109,7 +109,7 @@ base::Result<json> groth16_key_in_constants(Constants& constants) {
 }
 
 // Reads the key from a contract by snarkjs 0.6 and earlier.
-base::Result<json> groth16_key_in_function(const Tokens& contract) {
+base::Result<json> groth16_key_in_function(const SourceTokens& contract) {
   std::vector<std::string_view> all;
   for (const char* pattern :
        {"vk.alfa1 = Pairing.G1Point(#, #)", "vk.beta2 = Pairing.G2Point([#, #], [#, #])",
@@ -121,7 +121,7 @@ base::Result<json> groth16_key_in_function(const Tokens& contract) {
     append(all, matches[0]);
   }
   std::size_t count = 0;
-  for (const Tokens::Match& point : contract.find_all("vk.IC[#] = Pairing.G1Point(#, #)")) {
+  for (const SourceTokens::Match& point : contract.find_all("vk.IC[#] = Pairing.G1Point(#, #)")) {
     if (point[0] != std::to_string(count++)) return no_key("has the points of IC in another order");
     append(all, Numbers(point).subspan(1));
   }
@@ -129,15 +129,15 @@ base::Result<json> groth16_key_in_function(const Tokens& contract) {
 }
 
 // Concatenates the last `count` captures of each match.
-std::vector<std::string_view> last_numbers_of(const std::vector<Tokens::Match>& matches,
+std::vector<std::string_view> last_numbers_of(const std::vector<SourceTokens::Match>& matches,
                                               std::size_t count) {
   std::vector<std::string_view> all;
-  for (const Tokens::Match& match : matches) append(all, Numbers(match).last(count));
+  for (const SourceTokens::Match& match : matches) append(all, Numbers(match).last(count));
   return all;
 }
 
 // Reads the key of zkp's releases 1 and 2, whose code has IC, alpha, beta, gamma and delta in turn.
-base::Result<json> groth16_key_of_release_1(const Tokens& contract) {
+base::Result<json> groth16_key_of_release_1(const SourceTokens& contract) {
   auto all = last_numbers_of(contract.find_all("store_pair(add(p, #), #, #)"), 2);
   if (all.size() != 14) return no_key("has no whole key, or several");
   append(all,
@@ -146,7 +146,7 @@ base::Result<json> groth16_key_of_release_1(const Tokens& contract) {
 }
 
 // Reads the key of zkp's release 3, whose code has IC, gamma, alpha, beta and delta in turn.
-base::Result<json> groth16_key_of_release_3(const Tokens& contract) {
+base::Result<json> groth16_key_of_release_3(const SourceTokens& contract) {
   auto all = last_numbers_of(contract.find_all_of({"mstore(p, #)", "mstore(add(p, #), #)",
                                                    "mstore(add(p, #), sub(Q, #))"}),
                              1);
@@ -166,7 +166,7 @@ std::optional<std::uint32_t> small_number(std::string_view digits) {
 
 // Returns the number of public signals. snarkjs' contract for FFLONK has no constant for that
 // number, and takes one signal even if the circuit has none.
-std::string_view public_count_in(const Tokens& contract, Constants& constants) {
+std::string_view public_count_in(const SourceTokens& contract, Constants& constants) {
   const auto sizes = contract.find_all("uint256[#] calldata pubSignals");
   if (constants.has("nPublic") || constants.has("SIGNAL_COUNT") || sizes.empty()) {
     return constants.get("nPublic", "SIGNAL_COUNT");
@@ -175,7 +175,8 @@ std::string_view public_count_in(const Tokens& contract, Constants& constants) {
   return hashes_no_signal ? "0" : sizes[0][0];
 }
 
-base::Result<json> plonkish_key_in(const Tokens& contract, Constants& constants, bool is_plonk) {
+base::Result<json> plonkish_key_in(const SourceTokens& contract, Constants& constants,
+                                   bool is_plonk) {
   json key = {{"protocol", is_plonk ? "plonk" : "fflonk"},
               {"nPublic", public_count_in(contract, constants)},
               {"k1", constants.get("k1", "K1")},
@@ -202,7 +203,7 @@ base::Result<json> plonkish_key_in(const Tokens& contract, Constants& constants,
 }
 
 // Reads the key of a contract for BLS12-381, whose constant KEY has a literal for each coordinate.
-base::Result<json> bls12_381_key_in(const Tokens& contract, Constants& constants) {
+base::Result<json> bls12_381_key_in(const SourceTokens& contract, Constants& constants) {
   if (contract.find_all(kPackedKey).size() > 1) return no_key("has several keys");
   std::vector<std::string> numbers;
   for (const std::string_view digits : contract.hex_literals_after(kPackedKey)) {
@@ -234,7 +235,7 @@ base::Result<json> bls12_381_key_in(const Tokens& contract, Constants& constants
   return constants.finish(std::move(key));
 }
 
-base::Result<json> find_key(const Tokens& contract) {
+base::Result<json> find_key(const SourceTokens& contract) {
   Constants constants(contract);
   const bool is_plonk = constants.has("Qmx") || constants.has("QM_X");
   const std::array forms = {constants.has("alphax"),
@@ -256,7 +257,7 @@ base::Result<json> find_key(const Tokens& contract) {
 
 }  // namespace
 
-base::Result<std::string> key_in_contract(const Tokens& contract) {
+base::Result<std::string> key_in_contract(const SourceTokens& contract) {
   ZKP_TRY(const json key, find_key(contract));
   // Solidity allows underscores between digits.
   json values = key.flatten();

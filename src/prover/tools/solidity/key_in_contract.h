@@ -17,6 +17,6 @@ inline constexpr std::string_view kPackedKey = "bytes private constant KEY =";
 // Returns, as JSON, the verification key in a contract from any version of zkp or snarkjs. It looks
 // where these programs put the key, and checks neither the numbers nor that the code uses them.
 // Fails with invalid_argument if there is no such key, or more than one.
-base::Result<std::string> key_in_contract(const Tokens& contract);
+base::Result<std::string> key_in_contract(const SourceTokens& contract);
 
 }  // namespace zkp::prover::tools::solidity

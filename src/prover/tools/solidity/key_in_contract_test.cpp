@@ -11,7 +11,7 @@ namespace {
 using testing::HasSubstr;
 
 std::string read(const std::string& contract) {
-  const auto key = key_in_contract(Tokens(contract));
+  const auto key = key_in_contract(SourceTokens(contract));
   return key.ok() ? *key : key.error().message;
 }
 
@@ -64,12 +64,13 @@ TEST(KeyInContract, IsNotMisledByCommentsAndStrings) {
 }
 
 TEST(Tokens, ComparesCodeWithoutNamesOfContracts) {
-  const Tokens code("pragma solidity ^0.8.0; contract A { uint x = 1; }");
-  EXPECT_TRUE(code.has_code_of(Tokens("// B\ncontract  B {uint x=1;}")));
-  EXPECT_FALSE(code.has_code_of(Tokens("contract A { uint x = 2; }")));
-  EXPECT_FALSE(code.has_code_of(Tokens("contract A { pragma() back_door(); uint x = 1; }")));
-  EXPECT_FALSE(code.has_code_of(Tokens("contract A is Evil { uint x = 1; }")));
-  EXPECT_TRUE(Tokens("assembly {}").has_code_of(Tokens(R"(assembly ("memory-safe") {})")));
+  const SourceTokens code("pragma solidity ^0.8.0; contract A { uint x = 1; }");
+  EXPECT_TRUE(code.has_code_of(SourceTokens("// B\ncontract  B {uint x=1;}")));
+  EXPECT_FALSE(code.has_code_of(SourceTokens("contract A { uint x = 2; }")));
+  EXPECT_FALSE(code.has_code_of(SourceTokens("contract A { pragma() back_door(); uint x = 1; }")));
+  EXPECT_FALSE(code.has_code_of(SourceTokens("contract A is Evil { uint x = 1; }")));
+  EXPECT_TRUE(
+      SourceTokens("assembly {}").has_code_of(SourceTokens(R"(assembly ("memory-safe") {})")));
 }
 
 }  // namespace

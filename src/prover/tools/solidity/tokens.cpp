@@ -55,9 +55,10 @@ Words split(std::string_view text) {
   return tokens;
 }
 
-std::optional<Tokens::Match> match(std::span<const std::string_view> tokens, const Words& pattern) {
+std::optional<SourceTokens::Match> match(std::span<const std::string_view> tokens,
+                                         const Words& pattern) {
   if (tokens.size() < pattern.size()) return {};
-  Tokens::Match found;
+  SourceTokens::Match found;
   for (std::size_t i = 0; i < pattern.size(); ++i) {
     if (pattern[i] == "@" || (pattern[i] == "#" && is_number(tokens[i]))) {
       found.push_back(tokens[i]);
@@ -90,13 +91,13 @@ Words code_in(const Words& tokens) {
 
 }  // namespace
 
-Tokens::Tokens(std::string_view source) : tokens_(split(source)) {}
+SourceTokens::SourceTokens(std::string_view source) : tokens_(split(source)) {}
 
-std::vector<Tokens::Match> Tokens::find_all(std::string_view pattern) const {
+std::vector<SourceTokens::Match> SourceTokens::find_all(std::string_view pattern) const {
   return find_all_of({pattern});
 }
 
-std::vector<Tokens::Match> Tokens::find_all_of(const Words& patterns) const {
+std::vector<SourceTokens::Match> SourceTokens::find_all_of(const Words& patterns) const {
   std::vector<Words> split_patterns;
   std::ranges::transform(patterns, std::back_inserter(split_patterns), split);
   std::vector<Match> matches;
@@ -110,7 +111,7 @@ std::vector<Tokens::Match> Tokens::find_all_of(const Words& patterns) const {
   return matches;
 }
 
-Words Tokens::hex_literals_after(std::string_view pattern) const {
+Words SourceTokens::hex_literals_after(std::string_view pattern) const {
   const Words words = split(pattern);
   std::span<const std::string_view> rest = tokens_;
   while (!rest.empty() && !match(rest, words)) rest = rest.subspan(1);
@@ -121,7 +122,7 @@ Words Tokens::hex_literals_after(std::string_view pattern) const {
   return digits;
 }
 
-bool Tokens::has_code_of(const Tokens& other) const {
+bool SourceTokens::has_code_of(const SourceTokens& other) const {
   return code_in(tokens_) == code_in(other.tokens_);
 }
 

@@ -8,9 +8,9 @@ namespace zkp::prover::tools::solidity {
 // The tokens of a Solidity source: its words, numbers and punctuation, without comments and
 // strings. The string of a literal hex"..." is a token, with its quotes. `uint256(NUMBER)` counts
 // as the number alone. The source must outlive this object.
-class Tokens {
+class SourceTokens {
  public:
-  explicit Tokens(std::string_view source);
+  explicit SourceTokens(std::string_view source);
 
   // The tokens that the placeholders of a pattern have captured, in order.
   using Match = std::vector<std::string_view>;
@@ -25,7 +25,7 @@ class Tokens {
   [[nodiscard]] std::vector<std::string_view> hex_literals_after(std::string_view pattern) const;
 
   // Returns whether both sources have the same code, apart from pragmas and the names of contracts.
-  [[nodiscard]] bool has_code_of(const Tokens& other) const;
+  [[nodiscard]] bool has_code_of(const SourceTokens& other) const;
 
  private:
   std::vector<std::string_view> tokens_;

@@ -9,14 +9,14 @@ using base::Error;
 using base::ErrorCode;
 
 // One of a contribution's secrets: tau, alpha or beta.
-struct Secret {
+struct PowersSecret {
   const char* name;
   std::uint8_t number;
   const KnowledgeProof& proof;
   G1Affine g1_before, g1_after;
 };
 
-base::Status check_secret(const Secret& secret, const TranscriptHash& challenge,
+base::Status check_secret(const PowersSecret& secret, const TranscriptHash& challenge,
                           const std::string& who) {
   const Multiplication<G2Affine> proof_g2 = {proof_base(secret.number, challenge, secret.proof.g1),
                                              secret.proof.g2};

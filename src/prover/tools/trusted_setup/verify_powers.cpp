@@ -48,10 +48,10 @@ std::vector<Fr> values_on_coset(const Fr& rho, std::uint64_t d, const Coset& cos
   return values;
 }
 
-class Verifier {
+class PowersVerifier {
  public:
-  Verifier(const PtauLayout& layout, const PieceReader& reader, const PowersContribution& last,
-           const Job& job)
+  PowersVerifier(const PtauLayout& layout, const PieceReader& reader,
+                 const PowersContribution& last, const Job& job)
       : layout_(layout),
         reader_(reader),
         last_(last),
@@ -221,7 +221,7 @@ base::Result<TranscriptHash> verify_points(base::ByteView ptau, const PtauLayout
                                            const PowersContribution& last, const Job& job,
                                            const Pieces& pieces) {
   const PieceReader reader(ptau, pieces, job);
-  return Verifier(layout, reader, last, job).run();
+  return PowersVerifier(layout, reader, last, job).run();
 }
 
 base::Result<PowersReport> verify_powers(base::ByteView ptau, const Job& job,

@@ -38,8 +38,8 @@ bool for_fields(base::ByteView message, const Visit& visit) {
 }
 
 // The first four fields of a message, by their ids. Writers omit fields that are 0 or empty.
-struct Record {
-  explicit Record(base::ByteView message) {
+struct MessageFields {
+  explicit MessageFields(base::ByteView message) {
     bool has_known_ids = true;
     is_valid = for_fields(message, [&](const Field& field) {
       has_known_ids = has_known_ids && field.id - 1 < fields.size();
@@ -91,7 +91,7 @@ NodeId read_node(base::ByteView message, GraphBuilder& builder) {
   Field only;
   unsigned count = 0;
   const bool is_valid = for_fields(message, [&](const Field& field) { only = field, ++count; });
-  const Record node(only.block);
+  const MessageFields node(only.block);
   if (!is_valid || count != 1 || !only.is_block || !node.is_valid)
     return builder.refuse("is malformed");
   const auto operand = [&](std::size_t id) { return builder.earlier(node[id].number); };
@@ -99,7 +99,7 @@ NodeId read_node(base::ByteView message, GraphBuilder& builder) {
     case kInput:
       return builder.slot(node[1].number);
     case kConstant: {
-      const Record value(node[1].block);
+      const MessageFields value(node[1].block);
       return value.is_valid ? builder.constant(value[1].block) : builder.refuse("is malformed");
     }
     case kUnary:
@@ -159,7 +159,7 @@ base::Result<Metadata> read_metadata(base::ByteView message) {
       has_valid_fields = has_valid_fields && !list.failed();
     } else if (field.id == kInput) {
       constexpr std::size_t kMaxNameBytes = 100;
-      const Record entry(field.block), place(entry[2].block);
+      const MessageFields entry(field.block), place(entry[2].block);
       has_valid_fields = has_valid_fields && entry.is_valid && place.is_valid &&
                          metadata.inputs.declared.size() < GraphBuilder::kMaxSlots;
       if (!has_valid_fields) return;
@@ -169,7 +169,7 @@ base::Result<Metadata> read_metadata(base::ByteView message) {
       if (place[2].number != 0)
         metadata.inputs.names.push_back(printable(entry[1].block, kMaxNameBytes));
     } else if (field.id == kPrime) {
-      metadata.prime = Record(field.block)[1].block;
+      metadata.prime = MessageFields(field.block)[1].block;
     } else if (field.id == kSignals) {
       metadata.signals = field.block;
     }

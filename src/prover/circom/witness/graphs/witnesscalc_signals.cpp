@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kMaxNames = 1 << 20, kMaxNameBytes = 1000, kMaxDimensions = 64;
 
 // An input, or a field of a bus.
-struct Member {
+struct SignalField {
   std::string_view name;
   std::uint32_t offset = 0;
   std::vector<std::uint32_t> dimensions;
@@ -23,7 +23,7 @@ struct Member {
 };
 struct Bus {
   std::string_view name;
-  std::vector<Member> fields;
+  std::vector<SignalField> fields;
 };
 
 class ListReader : public WasmReader {
@@ -54,7 +54,7 @@ class Expansion {
       : buses_(buses), next_slot_(first_slot) {}
 
   // Returns false if a limit is exceeded, as happens if a bus contains itself.
-  bool add(const std::string& name, const Member& member) {
+  bool add(const std::string& name, const SignalField& member) {
     const std::size_t index = declared.size();
     const std::uint64_t first = next_slot_;
     declared.push_back(
@@ -67,7 +67,7 @@ class Expansion {
   std::vector<DeclaredInput> declared;
 
  private:
-  bool add_elements(const std::string& name, const Member& member,
+  bool add_elements(const std::string& name, const SignalField& member,
                     std::span<const std::uint32_t> dimensions) {
     if (++visited_ > kMaxNames || name.size() > kMaxNameBytes || dimensions.size() > kMaxDimensions)
       return false;
@@ -80,7 +80,7 @@ class Expansion {
     }
     if (*member.bus >= buses_.size()) return false;
     if (dimensions.empty()) {
-      return std::ranges::all_of(buses_[*member.bus].fields, [&](const Member& field) {
+      return std::ranges::all_of(buses_[*member.bus].fields, [&](const SignalField& field) {
         return add(fmt::format("{}.{}", name, field.name), field);
       });
     }
@@ -100,9 +100,9 @@ class Expansion {
 
 base::Result<GraphInputs> read_witnesscalc_signals(base::ByteView bytes) {
   ListReader reader(bytes);
-  std::vector<std::pair<Member, std::optional<std::string_view>>> inputs;
+  std::vector<std::pair<SignalField, std::optional<std::string_view>>> inputs;
   reader.list([&] {
-    Member input;
+    SignalField input;
     input.name = reader.text();
     input.offset = reader.number();
     reader.list([&] { input.dimensions.push_back(reader.number()); });
@@ -113,7 +113,7 @@ base::Result<GraphInputs> read_witnesscalc_signals(base::ByteView bytes) {
   reader.list([&] {
     Bus& bus = buses.emplace_back(Bus{reader.text(), {}});
     reader.list([&] {
-      Member& field = bus.fields.emplace_back();
+      SignalField& field = bus.fields.emplace_back();
       field.name = reader.text();
       if (reader.byte() != 0) field.bus = reader.number();
       reader.bytes(8);  // The offset and the size follow from the fields before this one.

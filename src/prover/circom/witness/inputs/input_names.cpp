@@ -57,19 +57,19 @@ void report_missing(const InputSignal& signal, base::InputErrors& errors) {
 }
 
 // A line of a .sym file is "NUMBER,WIRE,COMPONENT,main.NAME[2][0]", or "...,main.NAME[2].FIELD".
-struct Symbol {
+struct SymbolLine {
   std::string_view name;
   Dimensions indices;
   bool is_bus = false;  // A bus has no `indices`.
 };
 
-std::optional<Symbol> parse_symbol(std::string_view line) {
+std::optional<SymbolLine> parse_symbol(std::string_view line) {
   constexpr std::string_view kMain = "main.";
-  Symbol symbol{.name = line.substr(std::min(line.rfind(',') + 1, line.size())), .indices = {}};
+  SymbolLine symbol{.name = line.substr(std::min(line.rfind(',') + 1, line.size())), .indices = {}};
   if (!symbol.name.starts_with(kMain)) return std::nullopt;
   symbol.name.remove_prefix(kMain.size());
   symbol.name = symbol.name.substr(0, symbol.name.find_last_not_of(" \t") + 1);
-  if (is_field(symbol.name)) return Symbol{outer_name(symbol.name), {}, true};
+  if (is_field(symbol.name)) return SymbolLine{outer_name(symbol.name), {}, true};
   std::string_view rest = symbol.name.substr(std::min(symbol.name.find('['), symbol.name.size()));
   symbol.name.remove_suffix(rest.size());
   while (!rest.empty()) {
@@ -200,7 +200,7 @@ base::Result<InputSignals> match_symbols(std::string_view sym, InputSignals sign
   const SignalIndex signal_index(signals);
   std::uint64_t missing = 0;  // The number of values whose lines have not been found yet.
   for (const InputSignal& signal : signals) missing += signal.value_count;
-  std::vector<Symbol> found(signals.size());  // Here, `indices` collects the dimensions.
+  std::vector<SymbolLine> found(signals.size());  // Here, `indices` collects the dimensions.
   // The signals of the main component come first, so that most lines are not read.
   while (!sym.empty() && missing > 0) {
     const std::string_view line = sym.substr(0, sym.find_first_of("\r\n"));

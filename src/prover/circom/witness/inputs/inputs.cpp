@@ -87,9 +87,10 @@ class DimensionFinder {
 
 // Handles the JSON parser's events. Each member of an object is assumed to be an input. If its
 // value turns out to contain an object, it is a bus, and the members of that object are inputs.
-class Reader final : public nlohmann::json_sax<json> {
+class InputEvents final : public nlohmann::json_sax<json> {
  public:
-  Reader(std::string_view text, const InputOptions& options) : text_(text), options_(options) {}
+  InputEvents(std::string_view text, const InputOptions& options)
+      : text_(text), options_(options) {}
 
   base::Result<Inputs> take() {
     ZKP_CHECK(base::as_wrong_input(syntax_error_ ? *syntax_error_ : errors_.status()));
@@ -255,7 +256,7 @@ class Reader final : public nlohmann::json_sax<json> {
 }  // namespace
 
 base::Result<Inputs> read_inputs_json(std::string_view text, const InputOptions& options) {
-  Reader reader(text, options);
+  InputEvents reader(text, options);
   if (json::sax_parse(text.begin(), text.end(), &reader)) {
     ZKP_CHECK(base::as_wrong_input(base::check_nothing_follows_nul(text)));
   }

@@ -10,7 +10,7 @@
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 
 // An integer in a register or in memory.
-struct Integer {
+struct HeldInteger {
   enum class Kind : std::uint8_t {
     known,
     truth,      // The integer is 1 if a node of the graph is not 0, and otherwise 0.
@@ -21,14 +21,14 @@ struct Integer {
   Kind kind = Kind::known;
   std::uint64_t value = 0;  // The known integer, the node, or the index of the Choice.
 
-  friend bool operator==(const Integer&, const Integer&) = default;
+  friend bool operator==(const HeldInteger&, const HeldInteger&) = default;
 };
 
 // An integer that is `a` on `path`, and `b` on the rest of the path `within`. It is needed because
 // circom 0.5 compiles `c ? x : y` into a choice between the addresses of x and y.
 struct Choice {
   PathId path, within;
-  Integer a, b;        // Both are known integers or further choices.
+  HeldInteger a, b;    // Both are known integers or further choices.
   std::uint32_t size;  // The number of known integers in `a` and `b` together.
 };
 

@@ -53,9 +53,9 @@ std::uint64_t bits(const Uint256& value, unsigned count, unsigned shift) {
 }
 
 // Multiplies and converts with a kernel, if there is one.
-class Multiplier {
+class FieldMultiplier {
  public:
-  explicit Multiplier(const math::Kernels* kernels) {
+  explicit FieldMultiplier(const math::Kernels* kernels) {
     if (const auto* table =
             kernels != nullptr ? math::kernels_for_single_scalars(*kernels) : nullptr)
       kernel_ = table->multiply;
@@ -102,7 +102,7 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
     return place - values.size() < program.wide_constants.size();
   };
   const auto divided = is_uniform ? uniform_divide : divide_or_zero;
-  const Multiplier multiplier(kernels);
+  const FieldMultiplier multiplier(kernels);
   for (const Step& step : program.steps) {
     const std::uint32_t a = step.a;
     const std::uint32_t b = step.b;

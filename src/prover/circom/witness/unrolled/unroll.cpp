@@ -130,8 +130,8 @@ class Unroller {
     return finish_wire(operand);
   }
 
-  [[nodiscard]] bool is_buffer(const Integer& address) const {
-    return address.kind == Integer::Kind::known &&
+  [[nodiscard]] bool is_buffer(const HeldInteger& address) const {
+    return address.kind == HeldInteger::Kind::known &&
            static_cast<std::uint32_t>(address.value) + offsetof(Element, limbs) ==
                image_.buffer_address;
   }
@@ -287,19 +287,19 @@ class Unroller {
 
   // --- registers ---------------------------------------------------------------------------------
 
-  Integer read_register(std::uint16_t reg) const {
+  HeldInteger read_register(std::uint16_t reg) const {
     // Register 0 is always 0. Its slot may hold a result that the caller has on other paths.
     if (reg == 0) return {};
     const std::size_t place = frames_.back().registers + reg;
     if (register_marks_[place] == 0) return {.value = registers_[place]};
     return integers_.read(
-        register_marks_[place], path_, [&] { return Integer{.value = registers_[place]}; },
+        register_marks_[place], path_, [&] { return HeldInteger{.value = registers_[place]}; },
         same_or_unknown);
   }
 
-  void write_register(std::uint16_t reg, const Integer& value) {
+  void write_register(std::uint16_t reg, const HeldInteger& value) {
     const std::size_t place = frames_.back().registers + reg;
-    const bool known = value.kind == Integer::Kind::known;
+    const bool known = value.kind == HeldInteger::Kind::known;
     if (path_ == frames_.back().entry_path) {
       if (known) registers_[place] = value.value;
       register_marks_[place] = known ? 0 : integers_.add(0, path_, value);
@@ -309,23 +309,23 @@ class Unroller {
   }
 
   // Merges the values of two paths. If they differ, the result depends on inputs and is unknown.
-  static Integer same_or_unknown(PathId /*path*/, const Integer& a, const Integer& b) {
-    return a == b ? a : Integer{.kind = Integer::Kind::unknown};
+  static HeldInteger same_or_unknown(PathId /*path*/, const HeldInteger& a, const HeldInteger& b) {
+    return a == b ? a : HeldInteger{.kind = HeldInteger::Kind::unknown};
   }
 
-  [[nodiscard]] Integer value(const Instruction& i, std::size_t operand) const {
-    Integer integer = read_register(i.registers[operand]);
+  [[nodiscard]] HeldInteger value(const Instruction& i, std::size_t operand) const {
+    HeldInteger integer = read_register(i.registers[operand]);
     const std::int32_t offset = i.offsets[operand];
     if (offset == 0) return integer;
-    if (integer.kind != Integer::Kind::known) return {.kind = Integer::Kind::unknown};
+    if (integer.kind != HeldInteger::Kind::known) return {.kind = HeldInteger::Kind::unknown};
     integer.value += static_cast<std::uint64_t>(std::int64_t{offset});
     return integer;
   }
 
   [[nodiscard]] base::Result<std::uint32_t> known_value(const Instruction& i,
                                                         std::size_t operand) const {
-    const Integer integer = value(i, operand);
-    if (integer.kind != Integer::Kind::known) return unknown_index();
+    const HeldInteger integer = value(i, operand);
+    if (integer.kind != HeldInteger::Kind::known) return unknown_index();
     return static_cast<std::uint32_t>(integer.value);
   }
 
@@ -369,11 +369,11 @@ class Unroller {
   }
 
   // Reads the element at `offset` bytes after an address that is known or a choice.
-  base::Result<Operand> read_element(const Integer& address, std::uint32_t offset = 0) {
-    if (address.kind == Integer::Kind::known) {
+  base::Result<Operand> read_element(const HeldInteger& address, std::uint32_t offset = 0) {
+    if (address.kind == HeldInteger::Kind::known) {
       return read_element(static_cast<std::uint32_t>(address.value) + offset);
     }
-    if (address.kind != Integer::Kind::choice) return unknown_index();
+    if (address.kind != HeldInteger::Kind::choice) return unknown_index();
     const Choice& choice = choices_[base::to_size(address.value)];
     ZKP_TRY(const Operand a, read_element(choice.a, offset));
     ZKP_TRY(const Operand b, read_element(choice.b, offset));
@@ -410,40 +410,44 @@ class Unroller {
   }
 
   // Returns an integer that is `a` on `path`, and otherwise `b`.
-  Integer choose(PathId path, const Integer& a, const Integer& b) {
-    const auto size_of = [&](const Integer& integer) {
-      if (integer.kind == Integer::Kind::choice) return choices_[base::to_size(integer.value)].size;
-      return integer.kind == Integer::Kind::known ? 1 : kMaxAlternatives;
+  HeldInteger choose(PathId path, const HeldInteger& a, const HeldInteger& b) {
+    const auto size_of = [&](const HeldInteger& integer) {
+      if (integer.kind == HeldInteger::Kind::choice)
+        return choices_[base::to_size(integer.value)].size;
+      return integer.kind == HeldInteger::Kind::known ? 1 : kMaxAlternatives;
     };
     const std::uint32_t size = size_of(a) + size_of(b);
     if (a == b || size > kMaxAlternatives) return same_or_unknown(path, a, b);
     choices_.push_back({.path = path, .within = path_, .a = a, .b = b, .size = size});
-    return {.kind = Integer::Kind::choice, .value = choices_.size() - 1};
+    return {.kind = HeldInteger::Kind::choice, .value = choices_.size() - 1};
   }
 
   // Loads an integer. Only aligned 32-bit words can have different values on different paths.
-  base::Result<Integer> read_integer(std::uint8_t opcode, std::uint64_t address) {
+  base::Result<HeldInteger> read_integer(std::uint8_t opcode, std::uint64_t address) {
     const std::size_t size = size_of_access(opcode);
     if (address + size > memory_bytes_) return out_of_bounds();
     if (size == kWordBytes && address % kWordBytes == 0) {
       const std::uint32_t mark = mark_at(address);
       if (mark != 0 && (mark & (kNode | kElements)) == 0) {
         return integers_.read(
-            mark, path_, [&] { return Integer{.value = load(opcode, memory_.data() + address)}; },
-            [&](PathId path, const Integer& a, const Integer& b) { return choose(path, a, b); });
+            mark, path_,
+            [&] { return HeldInteger{.value = load(opcode, memory_.data() + address)}; },
+            [&](PathId path, const HeldInteger& a, const HeldInteger& b) {
+              return choose(path, a, b);
+            });
       }
     }
     for (std::uint64_t at = address / kWordBytes * kWordBytes; at < address + size;
          at += kWordBytes) {
-      if (mark_at(at) != 0) return Integer{.kind = Integer::Kind::unknown};
+      if (mark_at(at) != 0) return HeldInteger{.kind = HeldInteger::Kind::unknown};
     }
-    return Integer{.value = load(opcode, memory_.data() + address)};
+    return HeldInteger{.value = load(opcode, memory_.data() + address)};
   }
 
-  base::Status write_integer(std::uint8_t opcode, std::uint64_t address, const Integer& value) {
+  base::Status write_integer(std::uint8_t opcode, std::uint64_t address, const HeldInteger& value) {
     const std::size_t size = size_of_access(opcode);
     if (address + size > memory_bytes_) return out_of_bounds();
-    const bool known = value.kind == Integer::Kind::known;
+    const bool known = value.kind == HeldInteger::Kind::known;
     if (path_ == Paths::kAlways && known) {
       std::memcpy(memory_.data() + address, &value.value, size);
       for (std::uint64_t at = address / kWordBytes * kWordBytes; at < address + size;
@@ -460,8 +464,8 @@ class Unroller {
       }
       return cannot_unroll("it stores a part of a number that depends on an input");
     }
-    const Integer word{.kind = value.kind,
-                       .value = known ? static_cast<std::uint32_t>(value.value) : value.value};
+    const HeldInteger word{.kind = value.kind,
+                           .value = known ? static_cast<std::uint32_t>(value.value) : value.value};
     std::uint32_t& mark = mark_at(address);
     const std::uint32_t newest = (mark & (kNode | kElements)) != 0 ? 0 : mark;
     mark = integers_.add(newest, path_, word);
@@ -491,7 +495,7 @@ class Unroller {
       }
       case Kind::load: {
         ZKP_TRY(const std::uint32_t address, known_value(i, 0));
-        ZKP_TRY(const Integer loaded, read_integer(i.detail, std::uint64_t{address} + target));
+        ZKP_TRY(const HeldInteger loaded, read_integer(i.detail, std::uint64_t{address} + target));
         write_register(i.to, loaded);
         return {};
       }
@@ -564,36 +568,36 @@ class Unroller {
 
   base::Status step_integer(const Instruction& i) {
     constexpr std::uint8_t kIsZero = 0x45;
-    const Integer a = value(i, 0);
-    const Integer b = value(i, 1);
-    if (a.kind == Integer::Kind::known && b.kind == Integer::Kind::known) {
+    const HeldInteger a = value(i, 0);
+    const HeldInteger b = value(i, 1);
+    if (a.kind == HeldInteger::Kind::known && b.kind == HeldInteger::Kind::known) {
       const auto result = calculate(i.detail, a.value, b.value);
       if (!result) return abandon_path();
       write_register(i.to, {.value = *result});
-    } else if (i.detail == kIsZero && a.kind == Integer::Kind::truth) {
-      write_register(i.to, {.kind = Integer::Kind::falsehood, .value = a.value});
-    } else if (i.detail == kIsZero && a.kind == Integer::Kind::falsehood) {
-      write_register(i.to, {.kind = Integer::Kind::truth, .value = a.value});
+    } else if (i.detail == kIsZero && a.kind == HeldInteger::Kind::truth) {
+      write_register(i.to, {.kind = HeldInteger::Kind::falsehood, .value = a.value});
+    } else if (i.detail == kIsZero && a.kind == HeldInteger::Kind::falsehood) {
+      write_register(i.to, {.kind = HeldInteger::Kind::truth, .value = a.value});
     } else {
-      write_register(i.to, {.kind = Integer::Kind::unknown});
+      write_register(i.to, {.kind = HeldInteger::Kind::unknown});
     }
     return {};
   }
 
   base::Status step_jump(const Instruction& i, std::uint32_t target) {
-    const Integer condition = value(i, 0);
+    const HeldInteger condition = value(i, 0);
     const bool if_true = i.kind == Kind::jump_if;
     const auto node = static_cast<NodeId>(condition.value);
     switch (condition.kind) {
-      case Integer::Kind::known:
+      case HeldInteger::Kind::known:
         if ((static_cast<std::uint32_t>(condition.value) != 0) == if_true) jump(target);
         return {};
-      case Integer::Kind::truth:
+      case HeldInteger::Kind::truth:
         return branch(node, if_true, target);
-      case Integer::Kind::falsehood:
+      case HeldInteger::Kind::falsehood:
         return branch(node, !if_true, target);
-      case Integer::Kind::choice:
-      case Integer::Kind::unknown:
+      case HeldInteger::Kind::choice:
+      case HeldInteger::Kind::unknown:
         break;
     }
     return cannot_unroll("a condition depends on an input in an unusual way");
@@ -621,7 +625,7 @@ class Unroller {
       case Kind::field:
         return step_operator(i, first);
       case Kind::field_copy: {
-        const Integer from = value(i, 1);
+        const HeldInteger from = value(i, 1);
         ZKP_TRY(const Operand operand, read_element(from));
         if (frames_.size() == 1) {
           if (reading_wire_) return finish_wire(operand);
@@ -633,7 +637,7 @@ class Unroller {
         return write_element(first, operand);
       }
       case Kind::field_copy_many: {
-        const Integer from = value(i, 1);
+        const HeldInteger from = value(i, 1);
         ZKP_TRY(const std::uint32_t count, known_value(i, 2));
         for (std::uint32_t k = 0; k < count; ++k) {
           if (--budget_ == 0) ZKP_CHECK(check_limits());
@@ -658,15 +662,15 @@ class Unroller {
     return {};
   }
 
-  Integer integer_of(const Operand& operand, Kind kind) {
+  HeldInteger integer_of(const Operand& operand, Kind kind) {
     if (kind == Kind::field_to_integer) {
       if (operand.known) return {.value = operand.known->to_integer()};
-      return {.kind = Integer::Kind::unknown};
+      return {.kind = HeldInteger::Kind::unknown};
     }
     if (operand.known) return {.value = operand.known->is_true() ? 1U : 0U};
     const NodeId truth = graph_.truth(operand.node);
     if (const auto known = graph_.constant_of(truth)) return {.value = (*known)[0]};
-    return {.kind = Integer::Kind::truth, .value = truth};
+    return {.kind = HeldInteger::Kind::truth, .value = truth};
   }
 
   base::Status step_operator(const Instruction& i, std::uint32_t to) {
@@ -714,7 +718,7 @@ class Unroller {
   std::vector<std::uint64_t> registers_;
   // For each register, the index of its newest version in integers_, or 0 if its value is known.
   std::vector<std::uint32_t> register_marks_;
-  Versions<Integer> integers_{paths_};
+  Versions<HeldInteger> integers_{paths_};
   Versions<NodeId> elements_{paths_};
   std::vector<Choice> choices_;
   bool logs_ = false, guesses_paths_ = false;
@@ -725,7 +729,7 @@ class Unroller {
   std::vector<Frame> frames_;
   PathId path_ = Paths::kAlways;
   std::uint32_t next_ = 0;  // The position of the next instruction.
-  Integer result_;          // The result of the last function that returned.
+  HeldInteger result_;      // The result of the last function that returned.
   std::uint64_t budget_ = kInstructionsBetweenChecks;
   std::uint64_t instructions_ = 0;
 

@@ -25,7 +25,7 @@ constexpr std::size_t kMaxPointsAtOnce = std::size_t{1} << 16;
 constexpr std::size_t kSingleCost = 200;
 
 // Each round draws this many bits for a point: its sign, and its bucket.
-struct Rounds {
+struct RoundBits {
   std::size_t bits;
 
   [[nodiscard]] constexpr std::size_t count() const { return (kLevelBits + bits - 1) / bits; }
@@ -35,12 +35,12 @@ struct Rounds {
 // The cheapest way to check some points, and its cost in additions. Without bits, each point is
 // checked alone.
 struct CheckPlan {
-  Rounds rounds;
+  RoundBits rounds;
   std::size_t cost;
 };
 CheckPlan plan_check(std::size_t count) {
   CheckPlan best = {{0}, count * kSingleCost};
-  for (Rounds rounds{2}; 4 * rounds.count() * rounds.buckets() <= count; ++rounds.bits) {
+  for (RoundBits rounds{2}; 4 * rounds.count() * rounds.buckets() <= count; ++rounds.bits) {
     const std::size_t cost =
         rounds.count() * count + plan_check(rounds.count() * rounds.buckets()).cost;
     if (cost < best.cost) best = {rounds, cost};
@@ -74,7 +74,7 @@ bool are_all_in_subgroup(std::span<const AffinePoint<Params>> points, base::Rand
   for (; points.size() > kMaxPointsAtOnce; points = points.subspan(kMaxPointsAtOnce)) {
     if (!are_all_in_subgroup(points.first(kMaxPointsAtOnce), random, adders)) return false;
   }
-  const Rounds rounds = plan_check(points.size()).rounds;
+  const RoundBits rounds = plan_check(points.size()).rounds;
   if (rounds.bits == 0) {
     std::atomic<bool> all = true;
     parallel::for_each(points.size(), [&](std::size_t i) {

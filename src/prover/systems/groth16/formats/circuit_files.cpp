@@ -25,9 +25,9 @@ constexpr std::size_t kPointsAtOnce = 16'384;
 
 // Provides base^i for i < count. Two tables of at least 1024 and count / 1024 entries replace an
 // exponentiation by one multiplication.
-class Powers {
+class PowerTable {
  public:
-  Powers(const Fr& base, std::uint64_t count) {
+  PowerTable(const Fr& base, std::uint64_t count) {
     low_.push_back(Fr::one());
     while (low_.size() < kLow) low_.push_back(low_.back() * base);
     const Fr step = low_.back() * base;
@@ -48,9 +48,9 @@ class Powers {
 //   sum over A of entry * x^row * y^wire  +  z * sum over B of entry * x^row * y^wire
 // Equal matrices have equal fingerprints. By the Schwartz-Zippel lemma, different matrices have
 // different ones, except with negligible probability.
-class Fingerprint {
+class MatrixFingerprint {
  public:
-  Fingerprint(std::uint64_t rows, std::uint64_t wires, base::Random& random)
+  MatrixFingerprint(std::uint64_t rows, std::uint64_t wires, base::Random& random)
       : matrix_b_(Fr::random(random)),
         rows_(Fr::random(random), rows),
         wires_(Fr::random(random), wires) {}
@@ -62,16 +62,17 @@ class Fingerprint {
 
  private:
   Fr matrix_b_;
-  Powers rows_, wires_;
+  PowerTable rows_, wires_;
 };
 
-class Checker {
+class KeyComparison {
  public:
-  Checker(const StoredKey& zkey, const CircuitCheckOptions& options)
+  KeyComparison(const StoredKey& zkey, const CircuitCheckOptions& options)
       : zkey_(zkey), options_(options) {}
 
   base::Status check_matrices(const circom::R1csLayout& r1cs) const {
-    const Fingerprint fingerprint(zkey_.sizes.domain_size, zkey_.sizes.wire_count, options_.random);
+    const MatrixFingerprint fingerprint(zkey_.sizes.domain_size, zkey_.sizes.wire_count,
+                                        options_.random);
     ZKP_TRY(const Fr wanted, sum_of_r1cs(r1cs, fingerprint));
     ZKP_TRY(const Fr got, sum_of_zkey(fingerprint));
     if (got == wanted) return {};
@@ -144,7 +145,7 @@ class Checker {
 
   // The last rows of A bind the public signals: row constraint_count + i contains 1 * wire i.
   base::Result<Fr> sum_of_r1cs(const circom::R1csLayout& r1cs,
-                               const Fingerprint& fingerprint) const {
+                               const MatrixFingerprint& fingerprint) const {
     Fr sum = Fr::zero();
     for (std::uint32_t i = 0; i <= r1cs.public_count(); ++i) {
       sum +=
@@ -172,7 +173,7 @@ class Checker {
     return sum;
   }
 
-  base::Result<Fr> sum_of_zkey(const Fingerprint& fingerprint) const {
+  base::Result<Fr> sum_of_zkey(const MatrixFingerprint& fingerprint) const {
     Fr sum = Fr::zero();
     ZKP_CHECK(for_each_term([&](const KeyTerm& term) {
       sum += coefficient_of(term) * fingerprint.weight(term.matrix, term.row) *
@@ -279,7 +280,7 @@ base::Status check_sizes(const circom::R1csLayout& r1cs, const StoredKey& zkey) 
 }
 
 // Checks the key's matrices, against the .r1cs if there is one. Returns the number of constraints.
-base::Result<std::uint32_t> check_matrices(const Checker& checker, const StoredKey& zkey,
+base::Result<std::uint32_t> check_matrices(const KeyComparison& checker, const StoredKey& zkey,
                                            const std::optional<base::ByteView>& r1cs_file) {
   if (!r1cs_file) {
     ZKP_TRY(const std::uint32_t constraint_count, checker.count_constraints());
@@ -328,7 +329,7 @@ base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1c
   ZKP_TRY(const auto zkey, StoredKey::open(zkey_file));
   ZKP_TRY(const ProvingKeyHeader header, zkey->read_checked_header());
   CircuitFacts facts{.verifying = header.verifying, .sizes = zkey->sizes};
-  const Checker checker(*zkey, options);
+  const KeyComparison checker(*zkey, options);
   ZKP_TRY(facts.constraint_count, check_matrices(checker, *zkey, r1cs));
   ZKP_CHECK(checker.check_all_points(header));
   return facts;
@@ -353,7 +354,7 @@ base::Status check_development_key(const circom::ConstraintSystem& system, base:
   if (!has_header_of(header, trapdoor.reveal(), c.first(first_private)))
     return zkey->file.error("its verification key is not that of its setup");
 
-  const Checker checker(*zkey, options);
+  const KeyComparison checker(*zkey, options);
   const G1Affine g1 = math::g1_generator();
   ZKP_CHECK(checker.check_scalars<math::G1>(zkey->a, "A", g1, scalars.a.reveal()));
   ZKP_CHECK(checker.check_scalars<math::G1>(zkey->b1, "B1", g1, scalars.b.reveal()));
@@ -366,7 +367,7 @@ base::Status check_development_key(const circom::ConstraintSystem& system, base:
 base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey_file,
                                      const CircuitCheckOptions& options) {
   ZKP_TRY(const auto zkey, StoredKey::open(zkey_file));
-  ZKP_CHECK(check_matrices(Checker(*zkey, options), *zkey, r1cs));
+  ZKP_CHECK(check_matrices(KeyComparison(*zkey, options), *zkey, r1cs));
   return {};
 }
 

@@ -11,7 +11,7 @@ namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
 
 // A row of A or B.
-struct Factor {
+struct FactorRow {
   std::vector<std::uint32_t> wires;  // The sorted wires, without wire 0.
   Fr constant;                       // The coefficient of wire 0, times a fixed factor.
   std::size_t term_count = 0;
@@ -20,9 +20,9 @@ struct Factor {
 // Calls use(row, a, b) for each row with terms.
 template <class Use>
 base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
-  std::array<Factor, 2> factors;
+  std::array<FactorRow, 2> factors;
   for (std::size_t next = 0; next < key.terms.size();) {
-    for (Factor& factor : factors) {
+    for (FactorRow& factor : factors) {
       factor.wires.clear();
       factor.constant = Fr::zero();
       factor.term_count = 0;
@@ -33,20 +33,20 @@ base::Status for_each_row(const ProvingKeyView& key, const Use& use) {
       if (row >= key.domain_size() || term.matrix > 1 || term.wire >= key.wire_count) {
         return key_was_changed();
       }
-      Factor& factor = factors[term.matrix];
+      FactorRow& factor = factors[term.matrix];
       ++factor.term_count;
       if (term.wire == 0) factor.constant += Fr{std::bit_cast<math::Uint256>(term.coefficient_r2)};
       if (term.wire != 0) factor.wires.push_back(term.wire);
       ++next;
     } while (next < key.terms.size() && key.terms[next].row == row);
-    for (Factor& factor : factors) base::heap_sort(factor.wires);
+    for (FactorRow& factor : factors) base::heap_sort(factor.wires);
     use(row, factors[0], factors[1]);
   }
   return {};
 }
 
 // Returns whether a * b has a form like x (x - 1), where x may be a sum.
-bool tests_a_bit(const Factor& a, const Factor& b) {
+bool tests_a_bit(const FactorRow& a, const FactorRow& b) {
   return !a.wires.empty() && a.wires == b.wires && a.constant != b.constant &&
          a.constant != -b.constant;
 }
@@ -107,7 +107,7 @@ base::Result<std::vector<bool>> guess_long_wires(const ProvingKeyView& key,
                                                  const circom::SparseMatrix* c) {
   std::vector<bool> is_bit(key.wire_count);
   is_bit[0] = true;
-  ZKP_CHECK(for_each_row(key, [&](std::size_t, const Factor& a, const Factor& b) {
+  ZKP_CHECK(for_each_row(key, [&](std::size_t, const FactorRow& a, const FactorRow& b) {
     if (a.wires.size() == 1 && tests_a_bit(a, b)) is_bit[a.wires[0]] = true;
   }));
   Components components(std::move(is_bit));
@@ -121,7 +121,7 @@ base::Result<std::vector<bool>> guess_long_wires(const ProvingKeyView& key,
     wires.clear();
   };
   for (std::size_t row = 0; row < known_rows; ++row) connect_with_c(row);
-  ZKP_CHECK(for_each_row(key, [&](std::size_t row, const Factor& a, const Factor& b) {
+  ZKP_CHECK(for_each_row(key, [&](std::size_t row, const FactorRow& a, const FactorRow& b) {
     if (tests_a_bit(a, b)) return;
     for (const std::uint32_t wire : a.wires) {
       if (std::ranges::binary_search(b.wires, wire)) components.mark_squared(wire);
@@ -151,13 +151,13 @@ base::Result<Structure> structure_of(const ProvingKeyView& key, const circom::Sp
     }
   }
   structure.rows.resize(key.domain_size());
-  ZKP_CHECK(for_each_row(key, [&](std::size_t index, const Factor& a, const Factor& b) {
+  ZKP_CHECK(for_each_row(key, [&](std::size_t index, const FactorRow& a, const FactorRow& b) {
     Structure::Row& row = structure.rows[index];
     row = {.has_a = a.term_count != 0,
            .has_b = b.term_count != 0,
            .has_constant_a = !a.constant.is_zero(),
            .has_constant_b = !b.constant.is_zero()};
-    for (const Factor* factor : {&a, &b}) {
+    for (const FactorRow* factor : {&a, &b}) {
       for (const std::uint32_t wire : factor->wires) {
         row.has_long = row.has_long || structure.is_long[wire];
         row.change = std::max(row.change, structure.changes[wire]);

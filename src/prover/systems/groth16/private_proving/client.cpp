@@ -39,7 +39,7 @@ class RandomInBlocks final : public base::Random {
 
 // The values f(1), f(2) and f(3) of a polynomial f whose values are points.
 template <class Point>
-struct Values {
+struct SharePoints {
   Point at_1, at_2, at_3;
 
   // Returns whether the values fit a polynomial of degree at most 1.
@@ -52,9 +52,9 @@ struct Values {
 };
 
 struct Answers {
-  Values<G1> a;
-  Values<G2> b;
-  Values<G1> c;
+  SharePoints<G1> a;
+  SharePoints<G2> b;
+  SharePoints<G1> c;
 };
 
 std::optional<Secret<Answers>> read_answers(const std::array<base::ByteView, kOperators>& bytes) {
@@ -68,7 +68,7 @@ std::optional<Secret<Answers>> read_answers(const std::array<base::ByteView, kOp
     const auto point_of = [&](std::size_t i) {
       return math::JacobianPoint<Params>::from_affine(read[i].reveal().*point);
     };
-    return Values<math::JacobianPoint<Params>>{point_of(0), point_of(1), point_of(2)};
+    return SharePoints<math::JacobianPoint<Params>>{point_of(0), point_of(1), point_of(2)};
   };
   return Secret<Answers>({values(&Proof::a), values(&Proof::b), values(&Proof::c)});
 }

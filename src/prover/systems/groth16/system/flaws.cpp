@@ -87,7 +87,7 @@ void check_origin_in_arkworks(const VerifyingKey& key, Findings& findings) {
        "If it was converted from the .zkey of a ceremony, use that file"});
 }
 
-base::Status inspect_key(const Evidence& evidence, Findings& findings) {
+base::Status inspect_key(const KeyEvidence& evidence, Findings& findings) {
   if (evidence.zkey.empty()) {
     ZKP_TRY(const auto key, read_verification_key_json(evidence.verification_key_json));
     ZKP_TRY(const auto record, inspect_verification_key(key, evidence.contributions, findings));
@@ -125,7 +125,7 @@ base::Status inspect_key(const Evidence& evidence, Findings& findings) {
 
 }  // namespace
 
-base::Result<Flaws> find_key_flaws(const Evidence& evidence) {
+base::Result<Flaws> find_key_flaws(const KeyEvidence& evidence) {
   const bool has_key = !evidence.zkey.empty() || !evidence.verification_key_json.empty();
   Findings findings(evidence);
   ZKP_CHECK(findings.check_ptau(evidence.ptau, /*needs_alpha_and_beta=*/true));

@@ -91,7 +91,7 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
     if (is_uniform_ && cache_ && !cache_->prepared.serves(Timing::uniform)) cache_ = nullptr;
   }
 
-  base::Result<std::optional<statement::Proof>> resume() override {
+  base::Result<std::optional<statement::JsonProof>> resume() override {
     if (!sums_) {
       ZKP_CHECK(cache_ ? begin_with_cache() : begin_without_cache(job_));
       return {std::nullopt};
@@ -104,8 +104,8 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
       const bool has_wrong_ranges =
           cache_ && uniform_plan_ && !uniform_plan_->uses(cache_->prepared);
       if (second_attempt_ || has_wrong_ranges) key_.discard_cache(cache_);
-      return {statement::Proof{.proof_json = write_proof_json(proof),
-                               .public_signals_json = write_public_json(signals)}};
+      return {statement::JsonProof{.proof_json = write_proof_json(proof),
+                                   .public_signals_json = write_public_json(signals)}};
     }
     if (!cache_ || second_attempt_) {
       if (!find_invalid_point(sums).empty()) ZKP_CHECK(circom::as_damage(key_.check_subgroups()));

@@ -28,7 +28,7 @@ class Groth16Verifier final : public ProofVerifier {
 
   [[nodiscard]] std::size_t public_count() const override { return public_count_; }
 
-  [[nodiscard]] Outcome check(const statement::Proof& texts) const override {
+  [[nodiscard]] Outcome check(const statement::JsonProof& texts) const override {
     const auto proof = read_proof_json(texts.proof_json);
     if (!proof.ok()) return {ProofVerdict::bad_proof, proof.error()};
     const auto signals = read_public_json(texts.public_signals_json);
@@ -37,7 +37,7 @@ class Groth16Verifier final : public ProofVerifier {
                                      : groth16::verify(*plain_key_, *signals, *proof);
     if (verdict.valid) {
       return {ProofVerdict::valid,
-              statement::Proof{write_proof_json(*proof), write_public_json(*signals)}};
+              statement::JsonProof{write_proof_json(*proof), write_public_json(*signals)}};
     }
     const auto& [a, b, c] = *proof;
     return refusal(verdict.reason, a.is_on_curve() && b.is_on_curve() && c.is_on_curve(),
@@ -142,7 +142,7 @@ class Groth16System final : public ProofSystem {
     return write_verification_key_json(key);
   }
 
-  base::Result<Flaws> find_flaws(const Evidence& evidence) const override {
+  base::Result<Flaws> find_flaws(const KeyEvidence& evidence) const override {
     return find_key_flaws(evidence);
   }
 
@@ -164,7 +164,7 @@ class Groth16System final : public ProofSystem {
     return fault_in(base::Subject::proof, base::Reason::malformed, fault);
   }
 
-  base::Result<std::string> solidity_calldata(const statement::Proof& proof) const override {
+  base::Result<std::string> solidity_calldata(const statement::JsonProof& proof) const override {
     ZKP_TRY(const Proof points, read_proof_json(proof.proof_json));
     ZKP_TRY(const auto signals, read_public_json(proof.public_signals_json));
     return write_solidity_calldata(points, signals);

@@ -8,6 +8,6 @@ namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 const ProofSystem& proof_system();
 
 // Implements ProofSystem::find_flaws().
-base::Result<Flaws> find_key_flaws(const Evidence& evidence);
+base::Result<Flaws> find_key_flaws(const KeyEvidence& evidence);
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -65,7 +65,7 @@ base::Result<TranscriptHash> hash_challenge(const PieceReader& reader, base::Byt
 }
 
 // Checks that a response answers the last challenge. If that is unknown, takes the response's.
-base::Status connect_response(History& history, const Response& response) {
+base::Status connect_response(PowersHistory& history, const ResponseFile& response) {
   const TranscriptHash want = history.last().next_challenge;
   if (want == kUnknownChallenge) {
     history.contributions.back().next_challenge = response.challenge;
@@ -87,7 +87,7 @@ base::Result<PowersContribution> contribute(base::ByteView ptau, math::ChaCha& g
                                             const ContributionInfo& parameters, base::NewFile& out,
                                             const Job& job, const Pieces& pieces) {
   ZKP_TRY(const auto layout, circom::PtauLayout::parse_powers(ptau));
-  ZKP_TRY(History history, History::read(layout));
+  ZKP_TRY(PowersHistory history, PowersHistory::read(layout));
   const ContributorKey key = draw_key(generator, history.last().next_challenge);
   KeyMultiplier multiplier(key, layout.power, job);
   const PieceReader reader(ptau, pieces, job);
@@ -139,8 +139,8 @@ base::Result<ResponseHashes> respond(base::ByteView challenge, math::ChaCha& gen
 base::Result<PowersContribution> import_response(const Import& import, base::NewFile& out,
                                                  const Job& job, const Pieces& pieces) {
   ZKP_TRY(const auto layout, circom::PtauLayout::parse_history(import.ptau));
-  ZKP_TRY(History history, History::read(layout));
-  ZKP_TRY(const Response response, Response::parse(import.response, layout.power, job));
+  ZKP_TRY(PowersHistory history, PowersHistory::read(layout));
+  ZKP_TRY(const ResponseFile response, ResponseFile::parse(import.response, layout.power, job));
   ZKP_CHECK(connect_response(history, response));
   const PowersContribution before = history.last();
   NextPtau next(

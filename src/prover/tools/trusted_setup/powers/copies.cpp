@@ -67,7 +67,7 @@ base::Status truncate(base::ByteView ptau, const circom::PtauLayout& layout, std
 base::Result<ChallengeHashes> export_challenge(base::ByteView ptau, const base::Append& out,
                                                const Job& job, const Pieces& pieces) {
   ZKP_TRY(const auto layout, circom::PtauLayout::parse_powers(ptau));
-  ZKP_TRY(const History history, History::read(layout));
+  ZKP_TRY(const PowersHistory history, PowersHistory::read(layout));
   const PowersContribution last = history.last();
   const PieceReader reader(ptau, pieces, job);
   ProgressMeter meter(job.progress, static_cast<double>(powers_bytes(layout.power)));

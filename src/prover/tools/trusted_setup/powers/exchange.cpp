@@ -120,15 +120,16 @@ base::Result<Challenge> Challenge::parse(base::ByteView file) {
                   kMaxPower, guess_kind(file)));
 }
 
-base::Result<Response> Response::parse(base::ByteView file, std::uint32_t power, const Job& job) {
+base::Result<ResponseFile> ResponseFile::parse(base::ByteView file, std::uint32_t power,
+                                               const Job& job) {
   if (file.size() != response_bytes(power)) {
     return fault_in(base::Subject::response, base::Reason::wrong_file,
                     fmt::format("file has {} bytes, want {} for the power {}: {}", file.size(),
                                 response_bytes(power), power, guess_kind(file)));
   }
   ZKP_TRY(const KnowledgeProofs proofs, decode_proofs(file.last(kProofsBytes), job));
-  return Response{first_hash_of(file),
-                  file.subspan(kHashBytes, base::to_size(powers_bytes(power) / 2)), proofs};
+  return ResponseFile{first_hash_of(file),
+                      file.subspan(kHashBytes, base::to_size(powers_bytes(power) / 2)), proofs};
 }
 
 base::Result<KnowledgeProofs> decode_proofs(base::ByteView bytes, const Job& job) {

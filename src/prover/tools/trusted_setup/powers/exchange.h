@@ -52,9 +52,9 @@ struct Challenge {
   TranscriptHash last_response;
   base::ByteView points;
 };
-struct Response {
+struct ResponseFile {
   // Checks the points of the proofs like decode().
-  static base::Result<Response> parse(base::ByteView file, std::uint32_t power, const Job& job);
+  static base::Result<ResponseFile> parse(base::ByteView file, std::uint32_t power, const Job& job);
 
   TranscriptHash challenge;
   base::ByteView points;

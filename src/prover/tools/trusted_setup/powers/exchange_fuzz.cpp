@@ -36,7 +36,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     check_points(challenge->points, challenge->power, Form::uncompressed, job);
   }
   for (const std::uint32_t power : {1U, 2U}) {
-    if (const auto response = tools::trusted_setup::powers::Response::parse(file, power, job)) {
+    if (const auto response = tools::trusted_setup::powers::ResponseFile::parse(file, power, job)) {
       check_points(response->points, power, Form::compressed, job);
     }
   }

@@ -53,7 +53,7 @@ TEST(Exchange, TellsThePowerFromTheSize) {
         << size;
   }
   EXPECT_EQ(
-      Response::parse(Bytes(192 * 8 + 864), 2, fast_job()).error().message,
+      ResponseFile::parse(Bytes(192 * 8 + 864), 2, fast_job()).error().message,
       "response: file has 2400 bytes, want 1632 for the power 2: that is a response of power 3");
 }
 

@@ -6,7 +6,7 @@
 
 namespace zkp::prover::tools::trusted_setup::powers::inline ZKP_CURVE {
 
-base::Result<History> History::read(const circom::PtauLayout& layout, bool is_trusted) {
+base::Result<PowersHistory> PowersHistory::read(const circom::PtauLayout& layout, bool is_trusted) {
   if (layout.power != layout.ceremony_power) {
     return invalid_powers(
                fmt::format(
@@ -15,7 +15,7 @@ base::Result<History> History::read(const circom::PtauLayout& layout, bool is_tr
         .with(base::Reason::truncated_powers);
   }
   ZKP_TRY(auto contributions, read_powers_contributions(layout, is_trusted ? SIZE_MAX : 0));
-  return History{layout.power, std::move(contributions)};
+  return PowersHistory{layout.power, std::move(contributions)};
 }
 
 }  // namespace zkp::prover::tools::trusted_setup::powers::inline ZKP_CURVE

@@ -7,10 +7,11 @@
 namespace zkp::prover::tools::trusted_setup::powers::inline ZKP_CURVE {
 
 // The contributions of a ceremony that is to be continued.
-struct History {
+struct PowersHistory {
   // Fails with failed_precondition if the file was truncated. The points of a trusted file's
   // contributions are not checked.
-  static base::Result<History> read(const circom::PtauLayout& layout, bool is_trusted = false);
+  static base::Result<PowersHistory> read(const circom::PtauLayout& layout,
+                                          bool is_trusted = false);
 
   // Returns what the next contribution continues from.
   [[nodiscard]] PowersContribution last() const {

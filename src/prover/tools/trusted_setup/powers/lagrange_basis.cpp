@@ -28,7 +28,7 @@ struct Lines {
 
 // Points in a file, as lines of the same length. In memory, one line follows the other.
 template <class Point>
-struct Matrix {
+struct PointLines {
   WorkFile& file;
   std::uint64_t offset;
   std::size_t lines, length;
@@ -72,8 +72,8 @@ struct Matrix {
 };
 
 // A transform of 2^log points is a matrix of height * width.
-struct Shape {
-  explicit Shape(std::size_t log)
+struct TransformShape {
+  explicit TransformShape(std::size_t log)
       : height(std::size_t{1} << (log + 1) / 2), width(std::size_t{1} << log / 2) {}
   std::size_t height, width;
 };
@@ -90,7 +90,7 @@ double Basis::work(std::size_t point_bytes) const {
 }
 
 std::uint64_t Basis::seals_bytes() const {
-  const Shape shape(cosets[0].log);
+  const TransformShape shape(cosets[0].log);
   return cosets.size() * (shape.height + shape.width) * sizeof(Seal);
 }
 
@@ -144,7 +144,7 @@ class BasisMaker::Transform {
       ZKP_CHECK(twiddle(some, points));
       ZKP_CHECK(write_sealed(first, some, points));
     }
-    const Matrix<Point> between = {files.notes, files.scratch_offset, height, width, true};
+    const PointLines<Point> between = {files.notes, files.scratch_offset, height, width, true};
     for (const Lines some : missing_second) {
       ZKP_TRY(std::vector<Point> points, between.read(some));
       ZKP_CHECK(transform_lines(points, width));
@@ -155,7 +155,7 @@ class BasisMaker::Transform {
 
  private:
   struct Pass {
-    Matrix<Point> output;
+    PointLines<Point> output;
     std::uint64_t seals_offset;
     double work_per_byte;
   };
@@ -225,7 +225,7 @@ class BasisMaker::Transform {
   }
 
   // Returns the powers from `first` on.
-  [[nodiscard]] Matrix<Point> powers_from(std::uint64_t first) const {
+  [[nodiscard]] PointLines<Point> powers_from(std::uint64_t first) const {
     return {maker_.files_.points,
             basis_.powers_offset + first * sizeof(Point),
             shape_.width,
@@ -287,7 +287,7 @@ class BasisMaker::Transform {
   BasisMaker& maker_;
   const Basis& basis_;
   const std::size_t coset_;
-  const Shape shape_;
+  const TransformShape shape_;
   const std::size_t size_;
   const math::ScaleOptions options_;
 };

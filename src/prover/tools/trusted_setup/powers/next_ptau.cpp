@@ -9,7 +9,7 @@
 
 namespace zkp::prover::tools::trusted_setup::powers::inline ZKP_CURVE {
 
-NextPtau::NextPtau(History history, Source source, base::NewFile& out)
+NextPtau::NextPtau(PowersHistory history, Source source, base::NewFile& out)
     : history_(std::move(history)), source_(source), out_(out) {
   contribution_.before_proofs = continue_hash(begin_hash(), history_.last().next_challenge);
 }

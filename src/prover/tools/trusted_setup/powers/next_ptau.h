@@ -24,7 +24,7 @@ class NextPtau {
   enum class Source { contribution, response, response_without_points };
 
   // REQUIRES: `out` is empty, and outlives this object.
-  NextPtau(History history, Source source, base::NewFile& out);
+  NextPtau(PowersHistory history, Source source, base::NewFile& out);
 
   base::Status begin();
 
@@ -47,7 +47,7 @@ class NextPtau {
                      base::ByteView compressed);
   base::Result<TranscriptHash> hash_points(const Job& job, const Pieces& pieces) const;
 
-  History history_;
+  PowersHistory history_;
   Source source_;
   base::NewFile& out_;
   PowersContribution contribution_;
