@@ -36,7 +36,7 @@ def test_a_heap_overflow_in_a_file_reader(copy):
     assert "src/prover/circom/formats/wtns.cpp" in report
 
 
-@pytest.mark.parametrize("unlocked", ["      feed(machine::Progress{", "      if (const auto* assigned"])
+@pytest.mark.parametrize("unlocked", ["        feed(task::Progress{", "      if (const auto* assigned"])
 def test_a_race_in_the_worker(copy, unlocked):
     """The first is on a thread of the worker, and the second in a callback of gRPC."""
     with copy.planted("src/cluster/worker/worker.cpp", unlocked, instead_of=f"      {LOCK}{unlocked}"):
