@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 3.25)
 project(zkp-network VERSION 0.1.0 LANGUAGES C CXX)
 
-option(ZKP_NETWORK "Build zkp and the services, as the project does: with Clang 19, and warnings as errors" OFF)
+option(ZKP_NETWORK "Build all programs, as the project does: with Clang 19, and warnings as errors" OFF)
 option(ZKP_CEREMONY "With ZKP_NETWORK: build the hosted ceremonies" ON)
 option(ZKP_CLUSTER "With ZKP_NETWORK: build the cluster and its client" ON)
 option(ZKP_TESTS "Build the tests and benchmarks" OFF)
@@ -37,8 +37,10 @@ if(EMSCRIPTEN OR ZKP_STANDALONE)
   set(ZKP_ONLY_FILES ON)
 endif()
 if(NOT ZKP_NETWORK)
-  set(ZKP_CEREMONY ${EMSCRIPTEN})  # for a ceremony's page
   set(ZKP_CLUSTER OFF)
+  if(NOT EMSCRIPTEN)  # A ceremony's page needs a WebAssembly module.
+    set(ZKP_CEREMONY OFF)
+  endif()
 endif()
 
 include(cmake/dependencies.cmake)
