@@ -169,6 +169,9 @@ test("takes big numbers of libraries for values, and other objects for buses", a
 
 test("sends nothing to other machines without encryption", () => {
   assert.throws(() => new Client({ url: "http://proofs.example" }), /everybody between here and proofs.example/);
+  for (const url of ["http://127.0.0.1.proofs.example", "http://127.proofs.example", "http://localhost.proofs.example"]) {
+    assert.throws(() => new Client({ url }), { code: "invalid_argument" });
+  }
   for (const url of ["https://proofs.example", "http://localhost:8080", "http://127.0.0.1:8080", "http://[::1]:8080"]) {
     new Client({ url });
   }

@@ -46,7 +46,7 @@ export class Gateway {
 
   constructor({ url, key, allowHttp }: Connection) {
     const { href, protocol, hostname } = new URL(url, globalThis.location?.href);
-    if (protocol === "http:" && !allowHttp && !/^(localhost|127\..*|\[::1\])$/.test(hostname)) {
+    if (protocol === "http:" && !allowHttp && !/^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)) {
       const reason = `everybody between here and ${hostname} could read the inputs`;
       throw new ZkpError("invalid_argument", `${reason}: use https://, or allowHttp if the network is encrypted`);
     }
