@@ -109,6 +109,12 @@ def test_a_prepared_key_is_used(expected, tmp_path, prover):
         (tmp_path / "proof.json").unlink()
 
 
+def test_the_benchmark_does_not_time_a_wrong_cache(expected):
+    bench = [program("zkp"), "bench", "groth16", "chain.zkey", "chain.wtns", "--runs", "1", "--cache"]
+    assert attempt(*bench, "command.prepared").returncode == 0
+    assert "the cache gives invalid proofs" in attempt(*bench, "refutable.prepared").stderr
+
+
 @pytest.mark.parametrize("expected", [(release, curve) for release, curve in ARCHIVES if release >= 4], indirect=True, ids=name_of)
 def test_a_cache_proves_a_witness_that_is_unlike_its_reference(expected):
     """Such a proof reads other points of the cache."""

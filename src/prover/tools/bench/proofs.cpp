@@ -58,6 +58,11 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(const systems::Loa
   });
   const double peak_memory = peak_memory_mb();
   for (const auto& proof : proofs) ZKP_CHECK(proof);
+  if (key.cache_state() == systems::CacheState::refuted) {
+    return base::Error{
+        base::ErrorCode::data_loss,
+        "the cache gives invalid proofs, so the time would be that of the plain key"};
+  }
   ZKP_TRY(const auto verifier,
           engine::system_of_key(key.file())
               .verifier(key.verification_key_json(), {job.kernels, job.random}));
