@@ -7,6 +7,7 @@
 #include "base/hex.h"
 #include "base/os/file_calls.h"
 #include "base/os/folder.h"
+#include "base/os/new_file.h"
 #include "base/text/strings.h"
 #include "ceremony/folder.h"
 #include "ceremony/record/limits.h"
@@ -18,13 +19,12 @@ namespace zkp::ceremony {
 namespace {
 
 namespace fs = std::filesystem;
-using turns::Hosting;
 
 // While this private file exists without a record, all else in both folders is from create().
 constexpr const char* kCreatingFile = "creating";
 
-const Hosting& hosting_for(const CeremonyPlan& plan) {
-  return prover::engine::implementation_for<Hosting>(plan.curve);
+const turns::Hosting& hosting_for(const CeremonyPlan& plan) {
+  return prover::engine::implementation_for<turns::Hosting>(plan.curve);
 }
 
 // Returns whether a call that was killed at its beginning has left this private folder. It then has

@@ -6,6 +6,7 @@
 
 #include "base/os/folder.h"
 #include "base/os/test_files.h"
+#include "base/text/rfc3339.h"
 #include "ceremony/beacon.h"
 #include "ceremony/create.h"
 #include "ceremony/invitations.h"

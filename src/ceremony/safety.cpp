@@ -9,7 +9,6 @@ namespace {
 
 using prover::tools::audit::AuditedFile;
 using prover::tools::audit::Report;
-using prover::tools::audit::Severity;
 
 using Contributions = std::vector<const Contribution*>;
 
@@ -146,7 +145,7 @@ void check_safety(const Record& record, const Evidence& evidence,
     check_purpose_of_keys(trusted, record, evidence, report);
     check_beginning(record, evidence, own_circuits, report);
   }
-  if (report.count(Severity::error) > 0) return;
+  if (report.count(prover::tools::audit::Severity::error) > 0) return;
   for (const Contribution* one : trusted) {
     report.checked.push_back(
         fmt::format("The result has {}, with the hash {:.16}...", describe(*one), one->hash));

@@ -1,6 +1,9 @@
 #pragma once
 
-#include "ceremony/verify.h"
+#include <set>
+
+#include "ceremony/evidence.h"
+#include "ceremony/public_files.h"
 
 namespace zkp::ceremony {
 

@@ -12,7 +12,6 @@ namespace zkp::ceremony {
 namespace {
 
 using prover::tools::audit::Report;
-using prover::tools::audit::Severity;
 
 void check_receipts(const Record& record, const Evidence& evidence, Report& report) {
   for (const auto& [name, receipt] : evidence.receipts) {
@@ -108,7 +107,7 @@ base::Result<Report> verify(Question question, const Record& record, const OpenP
     check_beacon(record, {evidence.beacon, has_contributed_after_announcement(record, evidence)},
                  report);
   }
-  if (question == Question::is_safe && report.count(Severity::error) == 0) {
+  if (question == Question::is_safe && report.count(prover::tools::audit::Severity::error) == 0) {
     list_hashes(record, report);
     check_safety(record, evidence, own_circuits, report);
   }

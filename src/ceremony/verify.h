@@ -2,28 +2,13 @@
 
 #include <set>
 
+#include "ceremony/evidence.h"
 #include "ceremony/public_files.h"
-#include "ceremony/record/receipt.h"
-#include "prover/tools/audit_report.h"
 
 // Verifies a hosted ceremony, finished or not, without trusting its coordinator. What is wrong with
 // the ceremony goes into the report. The functions fail only if they are cancelled, cannot read the
 // record, or cannot get a file for another reason than its absence.
 namespace zkp::ceremony {
-
-// What a user has from elsewhere than the coordinator. The files must be mapped.
-struct Evidence {
-  struct NamedReceipt {
-    std::string name;
-    TurnReceipt receipt;
-  };
-  std::vector<NamedReceipt> receipts = {};
-  std::vector<prover::tools::audit::AuditedFile> circuits = {};
-  std::vector<prover::tools::audit::AuditedFile> keys = {};  // Contributors have received these.
-  std::optional<prover::tools::audit::AuditedFile> ptau = {};
-  std::optional<base::Bytes> beacon = {};
-  bool trusts_powers = false;  // If true, the powers that phase 2 starts from are not verified.
-};
 
 // What a report without errors says.
 enum class Question : std::uint8_t {

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "ceremony/verify.h"
+#include "ceremony/evidence.h"
+#include "ceremony/public_files.h"
 
 namespace zkp::ceremony {
 

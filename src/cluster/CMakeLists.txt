@@ -29,9 +29,9 @@ if(ZKP_SANITIZE STREQUAL "thread")
   target_link_libraries(zkp_grpc_for_tsan PRIVATE gRPC::grpc++)
   target_link_libraries(zkp_cluster_rpc INTERFACE $<TARGET_OBJECTS:zkp_grpc_for_tsan>)
 endif()
-zkp_module(cluster/consensus DEPS base/log base/os)
+zkp_module(cluster/consensus DEPS base/os cluster/task)
 zkp_module(cluster/consensus/solo DEPS cluster/consensus)
-zkp_module(cluster/consensus/raft DEPS io/certificates cluster/consensus cluster/protocol_version cluster_protocol)
+zkp_module(cluster/consensus/raft DEPS base/text io/certificates cluster/consensus cluster/protocol_version cluster_protocol)
 target_link_libraries(zkp_cluster_consensus_raft PUBLIC ${ZKP_RAFT} ${ZKP_UV})
 
 # --- What the programs need of the prover: the built-in circuits, two interfaces, and their implementations -------------------
@@ -46,7 +46,7 @@ zkp_module(cluster/proofs/proving PER_CURVE DEPS cluster/proofs cluster/catalogu
 # --- What else they share ---------------------------------------------------------------------------------------------------
 zkp_module(cluster/input_seal DEPS cluster/task TEST_DEPS prover/systems/groth16/private_proving prover/systems/groth16/formats)
 zkp_module(cluster/format_1 DEPS cluster/proofs cluster/input_seal cluster/store)
-zkp_module(cluster/receipts DEPS base/json io/certificates)
+zkp_module(cluster/receipts DEPS base/json base/text io/certificates)
 zkp_module(cluster/status DEPS io/http prometheus-cpp::core)
 zkp_module(cluster/tracing/otlp DEPS base/crypto base/log io/curl cluster_protocol ZLIB::ZLIB TEST_DEPS io/s3)
 zkp_module(cluster/tracing DEPS cluster/tracing/otlp cluster/store TEST_DEPS cluster/store/memory)
@@ -56,7 +56,7 @@ zkp_module(cluster/settings/database DEPS cluster/settings/storage cluster/store
 
 # --- The worker ---------------------------------------------------------------------------------------------------------------
 zkp_module(cluster/worker/machine DEPS cluster/task)  # its decisions, without I/O
-zkp_module(cluster/worker/sandbox DEPS base/log base/os OpenSSL::Crypto TEST_DEPS escape)
+zkp_module(cluster/worker/sandbox DEPS base/log base/os base/text OpenSSL::Crypto TEST_DEPS escape)
 target_link_libraries(zkp_cluster_worker_sandbox PUBLIC ${ZKP_SECCOMP})
 zkp_module(cluster/worker
   DEPS cluster/proofs cluster/input_seal cluster/receipts cluster/status cluster/worker/machine cluster/rpc

@@ -1,7 +1,7 @@
 # The load tool, and its unit test. It speaks HTTP as any client does and knows nothing of the services.
 add_library(perf STATIC bodies.cpp client.cpp load.cpp percentiles.cpp report.cpp)
 target_include_directories(perf PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(perf PUBLIC zkp_base_os asio nlohmann_json::nlohmann_json)
+target_link_libraries(perf PUBLIC zkp_base_os zkp_base_text asio nlohmann_json::nlohmann_json)
 target_compile_options(perf PRIVATE ${ZKP_QUICK})
 zkp_precompile(perf)
 

@@ -8,8 +8,6 @@
 namespace zkp::test::perf {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
 using Json = nlohmann::ordered_json;
 
 Json merkle_proof(std::uint64_t number, unsigned depth) {
@@ -29,12 +27,13 @@ base::Result<Bodies> Bodies::open(const BodyOptions& options) {
   Bodies bodies(options);
   if (options.file.empty()) {
     if (options.circuit != "test" && options.circuit != "merkle_proof") {
-      return Error{ErrorCode::invalid_argument,
-                   fmt::format("circuit: want test or merkle_proof, got '{}'", options.circuit)};
+      return base::Error{
+          base::ErrorCode::invalid_argument,
+          fmt::format("circuit: want test or merkle_proof, got '{}'", options.circuit)};
     }
     if (options.depth < 1 || options.depth > 63) {
-      return Error{ErrorCode::invalid_argument,
-                   fmt::format("depth: want 1 to 63, got {}", options.depth)};
+      return base::Error{base::ErrorCode::invalid_argument,
+                         fmt::format("depth: want 1 to 63, got {}", options.depth)};
     }
     return bodies;
   }

@@ -7,22 +7,22 @@
 #include <boost/beast/http.hpp>
 #include <fmt/format.h>
 
+#include "base/text/host.h"
+
 namespace zkp::test::perf {
 namespace {
 
 namespace asio = boost::asio;
 namespace wire = boost::beast::http;
 using asio::ip::tcp;
-using base::Error;
-using base::ErrorCode;
 using boost::system::error_code;
 
 constexpr auto kNoThrow = asio::as_tuple(asio::use_awaitable);
 constexpr std::chrono::seconds kMaxIdle{3};
 constexpr int kHttp11 = 11;
 
-Error failure(const char* step, error_code error) {
-  return {ErrorCode::unavailable, fmt::format("{}: {}", step, error.message())};
+base::Error failure(const char* step, error_code error) {
+  return {base::ErrorCode::unavailable, fmt::format("{}: {}", step, error.message())};
 }
 
 // The certificate must be from a CA that this machine trusts, or that is in the file SSL_CERT_FILE.
@@ -43,13 +43,14 @@ base::Result<Address> parse_url(const std::string& url) {
   const std::size_t scheme = url.find("://");
   std::string rest = https || url.starts_with("http://") ? url.substr(scheme + 3) : url;
   if (rest.ends_with('/')) rest.pop_back();
-  const std::size_t colon = rest.rfind(':');
-  if (colon == std::string::npos || colon == 0 || colon + 1 == rest.size()) {
-    return Error{ErrorCode::invalid_argument,
-                 fmt::format("url: want http://HOST:PORT or https://HOST:PORT, got '{}'", url)};
+  const auto server = base::parse_host_port(rest);
+  if (!server) {
+    return base::Error{
+        base::ErrorCode::invalid_argument,
+        fmt::format("url: want http://HOST:PORT or https://HOST:PORT, got '{}'", url)};
   }
   const char* const key = std::getenv("ZKP_API_KEY");
-  return Address{rest.substr(0, colon), rest.substr(colon + 1), key == nullptr ? "" : key, https};
+  return Address{server->host, std::to_string(server->port), key == nullptr ? "" : key, https};
 }
 
 base::Result<tcp::endpoint> resolve(const Address& address) {

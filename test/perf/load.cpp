@@ -6,6 +6,7 @@
 #include <boost/asio.hpp>
 #include <nlohmann/json.hpp>
 
+#include "base/text/rfc3339.h"
 #include "base/time.h"
 
 namespace zkp::test::perf {
@@ -13,11 +14,10 @@ namespace {
 
 namespace asio = boost::asio;
 using nlohmann::json;
-using std::chrono::milliseconds;
 using Steady = std::chrono::steady_clock;
 
 constexpr auto kAnyError = asio::as_tuple(asio::use_awaitable);
-constexpr milliseconds kPollAgain{100};  // This pause follows a poll that failed.
+constexpr std::chrono::milliseconds kPollAgain{100};  // This pause follows a poll that failed.
 
 double ms_of(Steady::duration duration) {
   return std::chrono::duration<double, std::milli>(duration).count();

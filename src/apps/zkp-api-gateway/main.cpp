@@ -30,8 +30,6 @@
 namespace zkp::apps {
 namespace {
 
-using cluster::gateway::Fingerprints;
-
 struct GatewaySettings {
   std::string listen = "127.0.0.1:8080";
   std::vector<std::string> coordinators{"127.0.0.1:9090"};
@@ -197,12 +195,12 @@ base::Result<cluster::InputSeal> read_seal(const GatewaySettings& settings,
   return shared->input_keys().seal();
 }
 
-base::Result<Fingerprints> read_fingerprints(const GatewaySettings& settings,
-                                             const std::optional<cluster::SharedKey>& shared) {
+base::Result<cluster::gateway::Fingerprints> read_fingerprints(
+    const GatewaySettings& settings, const std::optional<cluster::SharedKey>& shared) {
   const auto file = cluster::settings::file_of(settings.fingerprint_key, settings.certificates);
-  if (file.ok()) return Fingerprints::read_file(*file);
+  if (file.ok()) return cluster::gateway::Fingerprints::read_file(*file);
   if (!shared) return file.error();
-  return Fingerprints(shared->fingerprint_key());
+  return cluster::gateway::Fingerprints(shared->fingerprint_key());
 }
 
 base::Status run(const GatewaySettings& settings, cli::SignalStop& signals) {

@@ -12,8 +12,6 @@
 namespace zkp::apps {
 namespace {
 
-using cluster::store::ApiKey;
-
 struct KeysOptions : StoreOptions {
   std::string project = statement::kDefaultProject.value, role = "submit", label;
   std::uint64_t max_requests_per_second = 0;
@@ -24,14 +22,14 @@ struct KeysOptions : StoreOptions {
   cli::AnswerFormat format;
 };
 
-cli::Json key_json(const ApiKey& key) {
+cli::Json key_json(const cluster::store::ApiKey& key) {
   cli::Json json = cluster::gateway::api_key_json(key);
   json["project"] = key.project.value;
   return json;
 }
 
 base::Status create_key(const KeysOptions& options, const cli::Environment& environment) {
-  ApiKey key{.label = options.label};
+  cluster::store::ApiKey key{.label = options.label};
   ZKP_TRY(key.project, statement::ProjectId::parse(options.project));
   ZKP_TRY(key.role, cluster::store::parse_role(options.role));
   if (!cluster::store::is_label(options.label)) {
@@ -60,7 +58,7 @@ base::Status list_keys(const KeysOptions& options, const cli::Environment& envir
   ZKP_TRY(const auto store, open_store(options, environment));
   ZKP_TRY(const auto keys, store->accounts().api_keys(std::nullopt));
   cli::Json answer{{"keys", cli::Json::array()}};
-  for (const ApiKey& key : keys) answer["keys"].push_back(key_json(key));
+  for (const cluster::store::ApiKey& key : keys) answer["keys"].push_back(key_json(key));
   cli::print_answer(options.format, answer, cluster::client::describe_keys);
   return {};
 }

@@ -13,8 +13,7 @@
 namespace zkp::apps {
 namespace {
 
-using cluster::task::Allowance;
-using Allowances = std::map<statement::ProjectId, Allowance>;
+using Allowances = std::map<statement::ProjectId, cluster::task::Allowance>;
 
 struct ProjectsOptions : StoreOptions {
   std::string project;
@@ -58,8 +57,8 @@ base::Status set_project(const ProjectsOptions& options, const cli::Environment&
   if (!projects.contains(project)) {
     fmt::print(stderr, "The project {} has no API key yet.\n", project.value);
   }
-  const Allowance allowance{options.weight.value_or(projects[project].weight),
-                            options.max_slots.value_or(projects[project].max_slots)};
+  const cluster::task::Allowance allowance{options.weight.value_or(projects[project].weight),
+                                           options.max_slots.value_or(projects[project].max_slots)};
   ZKP_TRY(const base::Time now, cluster::store::read_network_time(store->clock()));
   ZKP_CHECK(store->accounts().set_allowance(project, allowance, author(), now));
   print_projects({{project, allowance}}, options.format);

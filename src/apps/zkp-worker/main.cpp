@@ -140,7 +140,7 @@ cluster::rpc::ChannelFactory open_channels(const WorkerSettings& settings,
   };
 }
 
-// Returns null if the worker has no key for receipts, as with certificates of an older release.
+// Returns null if the worker has no key for receipts.
 base::Result<std::unique_ptr<cluster::ReceiptSigner>> open_receipts(
     const WorkerSettings& settings) {
   std::unique_ptr<cluster::ReceiptSigner> none;

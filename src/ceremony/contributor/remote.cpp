@@ -6,6 +6,7 @@
 
 #include "base/control_characters.h"
 #include "base/json/json_text.h"
+#include "base/os/file_calls.h"
 #include "base/os/folder.h"
 #include "ceremony/invitations.h"
 #include "cli/output/table.h"

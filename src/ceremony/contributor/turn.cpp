@@ -3,8 +3,9 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
+#include "base/os/file_calls.h"
 #include "base/os/folder.h"
-#include "base/wiped_stack.h"
+#include "base/secret.h"
 
 namespace zkp::ceremony::contributor {
 namespace {

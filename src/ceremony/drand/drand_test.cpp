@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "base/hex.h"
+#include "base/text/rfc3339.h"
 
 namespace zkp::ceremony::drand {
 namespace {

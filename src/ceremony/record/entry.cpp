@@ -6,6 +6,7 @@
 #include "base/hex.h"
 #include "base/json/json_text.h"
 #include "base/os/format_version.h"
+#include "base/text/rfc3339.h"
 #include "ceremony/drand/drand.h"
 #include "ceremony/record/limits.h"
 

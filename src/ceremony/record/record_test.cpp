@@ -8,9 +8,7 @@
 namespace zkp::ceremony::record_test {
 namespace {
 
-using ::testing::ElementsAre;
 using ::testing::HasSubstr;
-using ::testing::IsEmpty;
 
 Signer begun() {
   Signer signer;
@@ -117,18 +115,18 @@ TEST(Receipt, HasTheSameEffectInEachForm) {
         "0x" + hash, "My receipt:\n```json\n" + TurnReceipt{.entries = seen}.text() + "```\n",
         "# A copy\n" + lines_of(seen)}) {
     SCOPED_TRACE(text);
-    EXPECT_THAT(faults_of(text, entries_by({1, 2})), IsEmpty());
-    EXPECT_THAT(faults_of(text, entries_by({})), ElementsAre("dropped_contribution"));
+    EXPECT_THAT(faults_of(text, entries_by({1, 2})), testing::IsEmpty());
+    EXPECT_THAT(faults_of(text, entries_by({})), testing::ElementsAre("dropped_contribution"));
   }
   EXPECT_THAT(faults_of(lines_of(seen), entries_by({2, 1})),
-              ElementsAre("reordered_contribution", "two_histories"));
+              testing::ElementsAre("reordered_contribution", "two_histories"));
   EXPECT_FALSE(TurnReceipt::parse(hash.substr(1)).ok());
   EXPECT_FALSE(TurnReceipt::parse(TurnReceipt{.entries = seen}.text().substr(1)).ok());
 }
 
 TEST(Receipt, AHashThatWasOnlySentProvesNothing) {
   const TurnReceipt receipt{.entries = entries_by({}), .sent = {digits_of(1, 128)}};
-  EXPECT_THAT(faults_of(receipt.text(), entries_by({2})), IsEmpty());
+  EXPECT_THAT(faults_of(receipt.text(), entries_by({2})), testing::IsEmpty());
 }
 
 TEST(Limits, ANameIsOneLineThatFitsIntoAKey) {

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "base/log/log.h"
+#include "base/text/host.h"
 #include "ceremony/record/limits.h"
 
 namespace zkp::ceremony::server {
@@ -115,12 +116,11 @@ base::Result<Participant> Admission::identify(const Credentials& credentials, Ti
 
 std::string address_of(const Sender& sender) {
   namespace ip = boost::asio::ip;
-  std::string_view text = sender.forwarded_for.substr(sender.forwarded_for.find_last_of(", ") + 1);
-  // Some proxies add the port.
-  if (text.starts_with('[')) text = text.substr(1, text.find(']') - 1);
-  if (std::ranges::count(text, ':') == 1) text = text.substr(0, text.find(':'));
+  const std::string_view text =
+      sender.forwarded_for.substr(sender.forwarded_for.find_last_of(", ") + 1);
+  const auto parts = base::parse_host_port(text, 0);  // Some proxies add the port.
   boost::system::error_code error;
-  ip::address address = ip::make_address(std::string(text), error);
+  ip::address address = ip::make_address(parts ? parts->host : std::string(text), error);
   if (error) address = ip::make_address(std::string(sender.peer), error);
   if (address.is_v6() && address.to_v6().is_v4_mapped()) {
     address = ip::make_address_v4(ip::v4_mapped, address.to_v6());

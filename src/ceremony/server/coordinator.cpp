@@ -3,6 +3,7 @@
 #include "base/hex.h"
 #include "base/log/log.h"
 #include "base/os/folder.h"
+#include "base/os/new_file.h"
 
 namespace zkp::ceremony::server {
 

@@ -5,9 +5,8 @@
 #include <mutex>
 
 #include "ceremony/folder.h"
-#include "ceremony/server/downloads.h"
+#include "ceremony/server/transfers.h"
 #include "ceremony/server/turn_scheduler.h"
-#include "ceremony/server/upload.h"
 
 namespace zkp::ceremony::server {
 

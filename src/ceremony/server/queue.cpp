@@ -1,8 +1,11 @@
 #include "ceremony/server/queue.h"
 
 #include <algorithm>
+#include <sstream>
 
 #include <fmt/format.h>
+
+#include "base/os/file.h"
 
 namespace zkp::ceremony::server {
 
@@ -221,6 +224,30 @@ void Queue::restore(const std::string& id, std::vector<bool> needs,
   person.last_seen = now;
   person.has_left = !(circuit && person.needs.at(*circuit) && lanes_[*circuit].holder == nullptr);
   if (!person.has_left) give_turn(person, *circuit, now);
+}
+
+std::string text_of(const SavedQueue& queue) {
+  std::string text;
+  for (const auto& [contributor, circuit] : queue) {
+    text += fmt::format("{} {}\n", contributor, circuit ? static_cast<int>(*circuit) : -1);
+  }
+  return text;
+}
+
+SavedQueue parse_saved_queue(const std::string& text) {
+  std::istringstream lines(text);
+  SavedQueue queue;
+  std::string contributor;
+  for (int circuit = 0; lines >> contributor >> circuit;) {
+    queue.push_back(
+        {contributor, circuit < 0 ? std::nullopt : std::optional<std::size_t>(circuit)});
+  }
+  return queue;
+}
+
+SavedQueue read_saved_queue(const std::filesystem::path& private_folder) {
+  const auto text = base::read_file(private_folder / kQueueFile);
+  return text.ok() ? parse_saved_queue(*text) : SavedQueue();
 }
 
 }  // namespace zkp::ceremony::server

@@ -1,8 +1,8 @@
 #include "ceremony/record/limits.h"
 #include "ceremony/server/admission.h"
-#include "ceremony/server/downloads.h"
 #include "ceremony/server/messages.h"
-#include "ceremony/server/saved_queue.h"
+#include "ceremony/server/queue.h"
+#include "ceremony/server/transfers.h"
 
 // Reads any text as the body of a visit, as the headers Range and X-Forwarded-For, and as a saved queue.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

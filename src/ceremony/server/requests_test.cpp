@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "ceremony/server/admission.h"
-#include "ceremony/server/downloads.h"
+#include "ceremony/server/transfers.h"
 
 namespace zkp::ceremony::server::requests_test {
 namespace {

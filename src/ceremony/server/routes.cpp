@@ -5,6 +5,7 @@
 #include <boost/asio/this_coro.hpp>
 
 #include "base/os/folder.h"
+#include "base/os/new_file.h"
 #include "base/text/strings.h"
 #include "ceremony/record/limits.h"
 #include "ceremony/server/pages.h"

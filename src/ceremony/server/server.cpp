@@ -16,8 +16,9 @@ namespace http = io::http;
 
 constexpr const char* kUrlFile = "url";
 
-base::Result<http::Server::Options> http_options_of(const ServerOptions& options, Routes& routes) {
-  http::Server::Options http{.listen = options.listen};
+base::Result<http::HttpServerOptions> http_options_of(const ServerOptions& options,
+                                                      Routes& routes) {
+  http::HttpServerOptions http{.listen = options.listen};
   if (!options.tls_certificate.empty())
     http.certificate = {options.tls_certificate, options.tls_key};
   std::vector<std::string> origins;
@@ -64,7 +65,7 @@ class RunningServer final : public CeremonyServer {
     routes_.emplace(Routes::Parts{folder_, *coordinator_, *admission_,
                                   folder_.record().beginning().curve,
                                   /*trusts_proxy=*/!has_tls});
-    ZKP_TRY(http::Server::Options http, http_options_of(options, *routes_));
+    ZKP_TRY(http::HttpServerOptions http, http_options_of(options, *routes_));
     ZKP_TRY(http_, http::Server::start(std::move(http), routes_->router(), job.random));
     url_ = options.public_url.empty() ? (has_tls ? "https://" : "http://") + http_->address()
                                       : options.public_url;

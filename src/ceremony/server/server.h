@@ -7,7 +7,7 @@
 
 #include "base/time.h"
 #include "ceremony/folder.h"
-#include "ceremony/server/saved_queue.h"
+#include "ceremony/server/queue.h"
 #include "prover/job.h"
 
 // The HTTP server of a hosted ceremony. All paths are relative, so a proxy can add a prefix.

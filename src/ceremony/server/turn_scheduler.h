@@ -6,7 +6,6 @@
 
 #include "ceremony/server/messages.h"
 #include "ceremony/server/queue.h"
-#include "ceremony/server/saved_queue.h"
 
 namespace zkp::ceremony::server {
 

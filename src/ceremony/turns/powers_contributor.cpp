@@ -4,9 +4,9 @@
 
 #include "base/size.h"
 #include "ceremony/turns/contributors.h"
-#include "prover/tools/trusted_setup/first_challenge.h"
+#include "prover/tools/trusted_setup/powers/contribute.h"
 #include "prover/tools/trusted_setup/powers/exchange.h"
-#include "prover/tools/trusted_setup/powers/multiply.h"
+#include "prover/tools/trusted_setup/powers_contributions.h"
 
 namespace zkp::ceremony::turns::inline ZKP_CURVE {
 namespace {

@@ -3,11 +3,11 @@
 
 #include "ceremony/turns/contributors.h"
 #include "ceremony/turns/phases.h"
-#include "prover/tools/trusted_setup/first_challenge.h"
 #include "prover/tools/trusted_setup/powers/contribute.h"
 #include "prover/tools/trusted_setup/powers/exchange.h"
 #include "prover/tools/trusted_setup/powers/next_ptau.h"
 #include "prover/tools/trusted_setup/powers_chain.h"
+#include "prover/tools/trusted_setup/powers_contributions.h"
 #include "prover/tools/trusted_setup/verify_powers.h"
 
 namespace zkp::ceremony::turns::inline ZKP_CURVE {
@@ -48,8 +48,7 @@ base::Result<PowersChange> read_whole_ptau(base::ByteView ptau, const PtauLayout
 }
 
 // Writes the next file. Of the points, it checks only that their coordinates are reduced.
-base::Result<PowersContribution> write_next_ptau(const UploadedFile& upload,
-                                                 powers::PowersHistory history,
+base::Result<PowersContribution> write_next_ptau(const UploadedFile& upload, PowersHistory history,
                                                  const PowersChange& change, base::NewFile& out,
                                                  const Job& job, const Pieces& pieces) {
   const std::uint32_t power = history.power;
@@ -82,8 +81,7 @@ class PowersTurns final : public Turns {
 
   base::Result<TurnLayout> layout_of(base::ByteView ptau) const override {
     ZKP_TRY(const PtauLayout own, PtauLayout::parse_powers(ptau));
-    ZKP_TRY(const powers::PowersHistory history,
-            powers::PowersHistory::read(own, /*is_trusted=*/true));
+    ZKP_TRY(const PowersHistory history, PowersHistory::read(own, /*is_trusted=*/true));
     const TranscriptHash challenge = history.last().next_challenge;
     TurnLayout layout{
         .contribution_count = history.contributions.size(),
@@ -108,7 +106,7 @@ class PowersTurns final : public Turns {
   base::Result<Accepted> accept(const UploadedFile& upload, base::NewFile& out, const Job& job,
                                 const Pieces& pieces) const override {
     ZKP_TRY(const PtauLayout own, PtauLayout::parse_powers(upload.file));
-    ZKP_TRY(powers::PowersHistory history, powers::PowersHistory::read(own, /*is_trusted=*/true));
+    ZKP_TRY(PowersHistory history, PowersHistory::read(own, /*is_trusted=*/true));
     const PowersContribution before = history.last();
     const std::size_t own_count = history.contributions.size();
     ZKP_TRY(const PowersChange change, upload.bytes.size() == powers_bytes(own.power) + kProofsBytes

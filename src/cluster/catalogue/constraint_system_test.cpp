@@ -7,8 +7,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "cluster/catalogue/bits.h"
 #include "cluster/catalogue/builder.h"
+#include "cluster/catalogue/gadgets.h"
 
 namespace zkp::cluster::catalogue {
 namespace {

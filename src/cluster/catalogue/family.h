@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "cluster/catalogue/builder.h"
-#include "cluster/catalogue/catalogue.h"
 #include "cluster/catalogue/input_reader.h"
 
 // The interface between the catalogue and the circuit families, each in its own file x_family.cpp.

@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "cluster/catalogue/element_text.h"
-
 namespace zkp::cluster::catalogue::inline ZKP_CURVE {
 
 using base::pointer_to;

@@ -7,7 +7,7 @@
 
 #include "base/input_errors.h"
 #include "base/secret.h"
-#include "cluster/catalogue/catalogue.h"
+#include "cluster/catalogue/inputs.h"
 
 namespace zkp::cluster::catalogue::inline ZKP_CURVE {
 

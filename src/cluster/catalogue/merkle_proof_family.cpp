@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "cluster/catalogue/family.h"
-#include "cluster/catalogue/merkle.h"
+#include "cluster/catalogue/gadgets.h"
 
 // The built-in circuits `merkle_proof`, which prove that a secret leaf is in a Merkle tree.
 namespace zkp::cluster::catalogue::inline ZKP_CURVE {

@@ -1,7 +1,7 @@
 #include <array>
 
 #include "cluster/catalogue/family.h"
-#include "cluster/catalogue/merkle.h"
+#include "cluster/catalogue/gadgets.h"
 
 // The built-in circuits `merkle_tree`, which compute a root from public and hidden leaves.
 namespace zkp::cluster::catalogue::inline ZKP_CURVE {

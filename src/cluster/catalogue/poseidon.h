@@ -11,13 +11,6 @@ namespace zkp::cluster::catalogue::inline ZKP_CURVE {
 // Hashes 1 to 16 elements. The hash is the first element of the permuted state (0, inputs...).
 math::Fr poseidon_hash(std::span<const math::Fr> inputs);
 
-// Returns the number of constraints, and of new wires, for one hash. Each S-box needs three, except
-// the first, whose input is a constant. Two inputs need 240.
-constexpr std::size_t poseidon_constraint_count(std::size_t input_count) {
-  return 3 *
-         (kPoseidonFullRounds * (input_count + 1) + kPoseidonPartialRounds[input_count - 1] - 1);
-}
-
 // Computes the hash as a wire of this kind. If all inputs are constant, the result is a constant
 // and needs no constraints.
 // REQUIRES: there are 1 to 16 inputs. They are not all constant, unless `kind` is inner.

@@ -10,6 +10,13 @@
 namespace zkp::cluster::catalogue {
 namespace {
 
+// Returns the number of constraints, and of new wires, for one hash. Each S-box needs three, except
+// the first, whose input is a constant. Two inputs need 240.
+constexpr std::size_t poseidon_constraint_count(std::size_t input_count) {
+  return 3 *
+         (kPoseidonFullRounds * (input_count + 1) + kPoseidonPartialRounds[input_count - 1] - 1);
+}
+
 std::vector<math::Fr> first_numbers(std::size_t count) {
   std::vector<math::Fr> numbers;
   for (std::size_t i = 1; i <= count; ++i) numbers.push_back(math::Fr::from_u64(i));

@@ -1,7 +1,7 @@
 #include <array>
 
-#include "cluster/catalogue/bits.h"
 #include "cluster/catalogue/family.h"
+#include "cluster/catalogue/gadgets.h"
 #include "cluster/catalogue/poseidon.h"
 
 // The built-in circuit `range_proof`, which proves that a committed value is within public bounds.

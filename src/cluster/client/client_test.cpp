@@ -20,9 +20,6 @@ namespace {
 
 namespace http = io::http;
 using http::Awaitable;
-using http::BodySource;
-using http::MultipartParser;
-using http::MultipartReader;
 using http::Response;
 using testing::HasSubstr;
 using namespace std::chrono_literals;
@@ -44,7 +41,7 @@ class ClientTest : public testing::Test {
     router_.add_streamed("PUT", "/parts", std::uint64_t{1} << 30, &sizes_of_parts);
     router_.add_streamed(
         "PUT", "/refuses", std::uint64_t{1} << 30,
-        [](const http::Request&, BodySource& body) -> Awaitable<base::Result<Response>> {
+        [](const http::Request&, http::BodySource& body) -> Awaitable<base::Result<Response>> {
           const auto piece = co_await body.next();
           co_return base::Error{
               base::ErrorCode::invalid_argument, "this is no r1cs", {{"/r1cs", "has no magic"}}};
@@ -68,7 +65,7 @@ class ClientTest : public testing::Test {
                 });
     router_.add_streamed(
         "PUT", "/interrupts", std::uint64_t{1} << 30,
-        [this](const http::Request&, BodySource& body) -> Awaitable<base::Result<Response>> {
+        [this](const http::Request&, http::BodySource& body) -> Awaitable<base::Result<Response>> {
           auto piece = co_await body.next();
           stop_.request_stop();
           while (piece.ok() && !piece->empty()) piece = co_await body.next();
@@ -96,8 +93,8 @@ class ClientTest : public testing::Test {
 
   // Responds with {"NAME": BYTES, ...}, in the order of the parts.
   static Awaitable<base::Result<Response>> sizes_of_parts(const http::Request& request,
-                                                          BodySource& body) {
-    auto reader = MultipartReader::open(request, body);
+                                                          http::BodySource& body) {
+    auto reader = http::MultipartReader::open(request, body);
     if (!reader.ok()) co_return reader.error();
     nlohmann::ordered_json sizes;
     std::string name;
@@ -105,11 +102,11 @@ class ClientTest : public testing::Test {
     while (true) {
       const auto event = co_await reader->next();
       if (!event.ok()) co_return event.error();
-      if (std::holds_alternative<MultipartReader::End>(*event)) break;
-      if (const auto* part = std::get_if<MultipartParser::PartBegin>(&*event)) {
+      if (std::holds_alternative<http::MultipartReader::End>(*event)) break;
+      if (const auto* part = std::get_if<http::MultipartParser::PartBegin>(&*event)) {
         name = part->name;
         size = 0;
-      } else if (const auto* data = std::get_if<MultipartParser::Data>(&*event)) {
+      } else if (const auto* data = std::get_if<http::MultipartParser::Data>(&*event)) {
         size += data->bytes.size();
       } else {
         sizes[name] = size;

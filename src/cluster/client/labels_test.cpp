@@ -1,7 +1,7 @@
-#include "cluster/client/labels.h"
-
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+
+#include "cluster/client/task_request.h"
 
 namespace zkp::cluster::client {
 namespace {

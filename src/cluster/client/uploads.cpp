@@ -11,7 +11,7 @@
 #include "base/hex.h"
 #include "base/secret.h"
 #include "cli/output/table.h"
-#include "io/http_client/guarded_copy.h"
+#include "io/http_client/http_client.h"
 
 namespace zkp::cluster::client {
 namespace {

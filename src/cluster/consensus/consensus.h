@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "cluster/task/worker_reports.h"
 
 // The interface to what the coordinators agree on: the leader, which workers are draining or
 // quarantined, and the members of the cluster. Raft implements it, and Solo does for one node.
@@ -39,14 +40,7 @@ struct State {
   [[nodiscard]] bool is_caught_up_voter() const { return voter && caught_up; }
 };
 
-// The agreed state of a worker. A worker without a record is neither draining nor quarantined.
-struct WorkerRecord {
-  bool draining = false;
-  bool quarantined = false;
-  std::string reason;  // The reason for the quarantine.
-
-  bool operator==(const WorkerRecord&) const = default;
-};
+using task::WorkerRecord;
 
 // A coordinator of the cluster. Addresses are host:port, with an IPv6 host in brackets.
 struct Member {

@@ -116,17 +116,14 @@ v1::ClusterDescription write_description(const KnownCluster& state) {
   return description;
 }
 
-consensus::WorkerRecord write_record(const scheduler::WorkerRecord& record) {
-  std::string reason = record.reason.substr(0, consensus::kMaxReasonBytes);
-  return {
-      .draining = record.draining, .quarantined = record.quarantined, .reason = std::move(reason)};
+task::WorkerRecord write_record(task::WorkerRecord record) {
+  record.reason = record.reason.substr(0, consensus::kMaxReasonBytes);
+  return record;
 }
 
 scheduler::WorkerRecords read_records(const consensus::Agreement& agreement) {
   scheduler::WorkerRecords records;
-  for (const auto& [id, record] : agreement.workers) {
-    records[{id}] = {record.draining, record.quarantined, record.reason};
-  }
+  for (const auto& [id, record] : agreement.workers) records[{id}] = record;
   return records;
 }
 

@@ -1,15 +1,15 @@
 #include "base/os/system_random.h"
 #include "cluster/catalogue/inputs_json.h"
-#include "cluster/coordinator/setup_check.h"
+#include "cluster/coordinator/result_checks.h"
 #include "cluster/coordinator/test_cluster.h"
 #include "cluster/protocol_version/protocol_version.h"
-#include "cluster/store/testing/random_faults.h"
+#include "cluster/store/testing/faulty_store.h"
 #include "prover/circom/formats/points.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/systems/groth16/at_once.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
-#include "prover/systems/groth16/trapdoor.h"
+#include "prover/systems/groth16/setup.h"
 
 namespace zkp::cluster::coordinator {
 namespace {

@@ -8,7 +8,6 @@
 
 #include "base/log/log.h"
 #include "cluster/coordinator/background_usage.h"
-#include "cluster/coordinator/cluster_state.h"
 #include "cluster/coordinator/leader_work.h"
 #include "cluster/coordinator/membership_watch.h"
 #include "cluster/coordinator/messages.h"
@@ -20,7 +19,6 @@
 namespace zkp::cluster::coordinator {
 namespace {
 
-using base::ErrorCode;
 using task::Term;
 using task::WorkerId;
 
@@ -337,17 +335,16 @@ class RunningCoordinator final : public Coordinator,
 
   // Carries out an operator's request. Raft replicates the worker's new record before the scheduler
   // gets `event`, so that the request survives a change of leader.
-  void change_worker(const WorkerId& worker,
-                     const std::function<void(scheduler::WorkerRecord&)>& change,
+  void change_worker(const WorkerId& worker, const std::function<void(task::WorkerRecord&)>& change,
                      const scheduler::Event& event, const Done& done) {
     if (!scheduler_) {
-      done(base::Error{ErrorCode::failed_precondition, "another coordinator leads"});
+      done(base::Error{base::ErrorCode::failed_precondition, "another coordinator leads"});
       return;
     }
     auto records = scheduler_->worker_records();
     const auto known = records.find(worker);
     if (known == records.end()) {
-      done(base::Error{ErrorCode::not_found, "no such worker: " + worker.value});
+      done(base::Error{base::ErrorCode::not_found, "no such worker: " + worker.value});
       return;
     }
     change(known->second);

@@ -7,14 +7,11 @@
 
 #include "base/random.h"
 #include "base/result.h"
-#include "cluster/consensus/consensus.h"
+#include "cluster/coordinator/cluster_state.h"
 #include "cluster/coordinator/event_loop.h"
 #include "cluster/coordinator/leadership_watch.h"
-#include "cluster/coordinator/scheduler/scheduler.h"
-#include "cluster/proofs/checker.h"
 #include "cluster/rpc/administration.h"
 #include "cluster/rpc/coordinator_server.h"
-#include "cluster/status/metrics.h"
 #include "cluster/store/artifact_store.h"
 #include "cluster/store/store.h"
 
@@ -43,28 +40,6 @@ struct CoordinatorPorts {
   const proofs::Checker& checker;
   base::Random& random;
   const base::Clock* system_clock = nullptr;  // A simulation replaces this machine's clock.
-};
-
-// What this coordinator knows about the cluster. Only the leader knows the capacity, the counters
-// and the health of workers. Followers only know the records that Raft replicates (`agreement`).
-struct KnownCluster {
-  consensus::State raft;
-  // The reason why this coordinator cannot act as the leader, or an empty string if it can.
-  std::string problem;
-  bool problem_is_of_raft = false;  // The problem is about Raft, and not about the store.
-  std::shared_ptr<const consensus::Agreement> agreement;
-  struct Workers {
-    std::size_t total = 0, active = 0, suspect = 0, draining = 0, quarantined = 0, dead = 0;
-  } worker_counts;
-  struct Capacity {
-    std::size_t total = 0, used = 0, available = 0;  // The numbers of slots on live workers.
-  } capacity;
-  scheduler::Counters scheduler;
-  proofs::Checker::Counts proofs;
-  std::uint64_t store_retries = 0;  // The number of retries since the process started.
-  // The latencies of the store and of task stages, and the outcomes of tasks, in this process.
-  status::Metrics::Families measured;
-  std::vector<scheduler::WorkerView> workers;  // Only the leader fills this list.
 };
 
 class Coordinator {

@@ -1,7 +1,7 @@
 #include "cluster/coordinator/coordinator.h"
 
 #include "cluster/coordinator/messages.h"
-#include "cluster/coordinator/setup_check.h"
+#include "cluster/coordinator/result_checks.h"
 #include "cluster/coordinator/test_cluster.h"
 #include "prover/circom/formats/generic/r1cs_header.h"
 #include "prover/circom/formats/points.h"
@@ -11,7 +11,6 @@
 namespace zkp::cluster::coordinator {
 namespace {
 
-using std::chrono::milliseconds;
 using task::FailureCode;
 using task::Status;
 
@@ -81,7 +80,7 @@ TEST_F(CoordinatorTest, AWorkerOfAnotherProtocolIsRefused) {
 
 TEST_F(CoordinatorTest, ANewProcessReplacesASilentOne) {
   CoordinatorOptions options;
-  options.scheduler.heartbeat = milliseconds(20);
+  options.scheduler.heartbeat = std::chrono::milliseconds(20);
   options.scheduler.heartbeats_missed = 100'000;
   const auto coordinator = lead(1, options);
   v1::Hello first = hello("worker-1"), second = first;
@@ -206,7 +205,7 @@ TEST_F(CoordinatorTest, StoresOnlyWellFormedReceipts) {
 TEST_F(CoordinatorTest, ALostWorkersTaskIsTakenOverByAnother) {
   publish_key();
   CoordinatorOptions options;
-  options.scheduler.heartbeat = milliseconds(700);
+  options.scheduler.heartbeat = std::chrono::milliseconds(700);
   const auto coordinator = lead(1, options);
   const WorkerPtr lost = join(*coordinator, hello("lost"));
   const auto id = submit();

@@ -3,19 +3,18 @@
 #include <fmt/format.h>
 
 #include "cluster/coordinator/test_cluster.h"
-#include "cluster/store/testing/random_faults.h"
+#include "cluster/store/testing/faulty_store.h"
 
 // Tests leaders that stop at the worst moment, workers that misbehave, and lost store answers.
 namespace zkp::cluster::coordinator {
 namespace {
 
-using std::chrono::milliseconds;
 using task::Status;
 
 class FaultsTest : public CoordinatorTest {
  protected:
   FaultsTest() {
-    quick_.scheduler.heartbeat = milliseconds(700);
+    quick_.scheduler.heartbeat = std::chrono::milliseconds(700);
     publish_key();
   }
 
@@ -123,7 +122,7 @@ TEST_F(FaultsTest, AnAttemptThatNoHeartbeatNamesGoesElsewhere) {
     send_heartbeat(*coordinator, forgetful);
     send_heartbeat(*coordinator, other);
     std::unique_lock lock(mutex_);
-    store_changed_.wait_for(lock, milliseconds(20));
+    store_changed_.wait_for(lock, std::chrono::milliseconds(20));
   }
   EXPECT_EQ(forgetful->next(v1::Instruction::kCancel).cancel().ref().attempt(), 1U);
   EXPECT_EQ(next_assignment(other).attempt(), 2U);
@@ -258,7 +257,7 @@ void FaultsTest::complete_tasks(std::size_t count, store::FaultRates rates,
       worker->send_event(std::move(event));
     }
     std::unique_lock lock(mutex_);
-    store_changed_.wait_for(lock, milliseconds(100));
+    store_changed_.wait_for(lock, std::chrono::milliseconds(100));
   }
   for (const auto& id : ids) {
     const auto attempts = store_->tasks().attempts_of(id);

@@ -3,11 +3,7 @@
 #include <algorithm>
 #include <iterator>
 
-#include <fmt/format.h>
-
-#include "base/log/log.h"
 #include "cluster/coordinator/messages.h"
-#include "cluster/coordinator/setup_check.h"
 #include "cluster/rpc/statement_message.h"
 
 namespace zkp::cluster::coordinator {
@@ -15,9 +11,10 @@ namespace {
 
 using base::ErrorCode;
 using base::Result;
-using store::Outcome;
 using task::FailureCode;
 using task::Term;
+
+constexpr const char* kCompleted = "completed";
 
 // An unused file is kept this long, far longer than it takes to store the circuit that will use it.
 constexpr base::Duration kUnusedFileRetention = std::chrono::days(1);
@@ -78,6 +75,32 @@ Result<std::size_t> remove_old_files(store::Store& store, store::ArtifactStore& 
 }
 
 }  // namespace
+
+// All counters exist from the start. Otherwise Prometheus would miss the first increment of each.
+EndedTasks::EndedTasks()
+    : counts_("zkp_tasks_ended_total", "Tasks that this coordinator has ended, by outcome", {}) {
+  counts_.Add({{"outcome", kCompleted}});
+  for (const auto code : task::kFailureCodes) {
+    counts_.Add({{"outcome", name_of(code)}});
+  }
+}
+
+void EndedTasks::completed(const base::LogFields& task, const task::WorkerId& worker) {
+  base::log_info(task, "Task completed by worker {}", worker.value);
+  count(kCompleted);
+}
+
+void EndedTasks::failed(const base::LogFields& task, const task::Failure& failure) {
+  base::log_info(task, "Task failed: {}: {}", name_of(failure.code), failure.message);
+  count(name_of(failure.code));
+}
+
+void EndedTasks::failed(const std::vector<task::TaskId>& ids, store::TaskStore& store) {
+  for (const auto& id : ids) {
+    const auto task = store.find(id);
+    if (task.ok() && task->failure) failed(log_fields(*task), *task->failure);
+  }
+}
 
 Result<scheduler::TookOver> LeaderWork::take_over(Term term) {
   ZKP_CHECK(store_.take_leadership(term));
@@ -247,9 +270,9 @@ struct LeaderWork::EffectVisitor {
   }
 
   Result<Answers> operator()(const scheduler::Fail& e) const {
-    ZKP_TRY(const Outcome outcome,
+    ZKP_TRY(const store::Outcome outcome,
             store().tasks().fail(term, e.ref.task, e.ref.attempt, e.failure, now()));
-    if (outcome == Outcome::applied) work.ended_.failed(log_fields(e.ref), e.failure);
+    if (outcome == store::Outcome::applied) work.ended_.failed(log_fields(e.ref), e.failure);
     return answer(scheduler::AttemptEnded{e.ref});
   }
 

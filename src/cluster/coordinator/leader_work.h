@@ -2,10 +2,13 @@
 
 #include <vector>
 
+#include <prometheus/counter.h>
+#include <prometheus/family.h>
+
+#include "base/log/log.h"
 #include "base/time.h"
 #include "cluster/coordinator/circuit_lookup.h"
-#include "cluster/coordinator/ended_tasks.h"
-#include "cluster/coordinator/proof_check.h"
+#include "cluster/coordinator/result_checks.h"
 #include "cluster/coordinator/scheduler/effects.h"
 #include "cluster/status/durations.h"
 #include "cluster/status/metrics.h"
@@ -13,6 +16,25 @@
 #include "cluster/store/store.h"
 
 namespace zkp::cluster::coordinator {
+
+// Logs and counts the outcomes of tasks. Thread-safe.
+class EndedTasks {
+ public:
+  EndedTasks();
+
+  // `task` holds the log fields that identify the task.
+  void completed(const base::LogFields& task, const task::WorkerId& worker);
+  void failed(const base::LogFields& task, const task::Failure& failure);
+  // Records tasks that one call of the store has marked as failed. It reads why from the store.
+  void failed(const std::vector<task::TaskId>& ids, store::TaskStore& store);
+
+  [[nodiscard]] std::vector<prometheus::MetricFamily> collect() const { return counts_.Collect(); }
+
+ private:
+  void count(const char* outcome) { counts_.Add({{"outcome", outcome}}).Increment(); }
+
+  prometheus::Family<prometheus::Counter> counts_;
+};
 
 // The events that tell the scheduler the results of its effects.
 using Answers = std::vector<scheduler::Event>;

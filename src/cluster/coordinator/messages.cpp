@@ -10,8 +10,6 @@
 namespace zkp::cluster::coordinator {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
 using base::Result;
 using statement::CircuitId;
 using task::WorkerId;
@@ -21,8 +19,8 @@ constexpr std::uint32_t kMaxSlots = 1024;
 constexpr int kMaxListed = 4096, kMaxProofSystems = 64;
 constexpr std::size_t kMaxMessageBytes = 500;  // A worker's error message is cut to this size.
 
-Error invalid_message(std::string_view what) {
-  return {ErrorCode::invalid_argument, fmt::format("a worker's message: {}", what)};
+base::Error invalid_message(std::string_view what) {
+  return {base::ErrorCode::invalid_argument, fmt::format("a worker's message: {}", what)};
 }
 
 bool is_name(std::string_view text) {

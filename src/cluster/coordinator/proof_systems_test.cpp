@@ -15,7 +15,6 @@ namespace {
 
 using nlohmann::json;
 using task::JsonProof;
-using task::Status;
 using task::TaskId;
 using Verdict = scheduler::ProofVerified::Verdict;
 
@@ -91,7 +90,7 @@ TEST_P(ProofSystemTest, OnlyAWorkerThatAnnouncesItAndHasTheMemoryGetsTheTask) {
   const WorkerPtr worker = join(*coordinator, large);
   const JsonProof proof = prove_product();
   succeed(*coordinator, worker, next_assignment(worker), proof);
-  EXPECT_EQ(wait_for(id, Status::completed).proof, proof);
+  EXPECT_EQ(wait_for(id, task::Status::completed).proof, proof);
 }
 
 TEST_P(ProofSystemTest, TheLeaderRejectsAProofWithAnyElementOrSignalChanged) {

@@ -6,19 +6,18 @@ namespace zkp::cluster::coordinator {
 namespace {
 
 using base::Error;
-using base::ErrorCode;
-using nlohmann::ordered_json;
 
 base::Result<std::string> ready_json(const Coordinator& coordinator, store::Store& store) {
   ZKP_CHECK(store.check());
   const KnownCluster state = coordinator.cluster();
   const std::string& leader = state.raft.leader_id;
   if (state.raft.is_caught_up_voter()) {
-    return ordered_json{{"status", "ready"}, {"leader_id", leader}}.dump();
+    return nlohmann::ordered_json{{"status", "ready"}, {"leader_id", leader}}.dump();
   }
-  if (state.problem_is_of_raft) return Error{ErrorCode::unavailable, state.problem};
-  return Error{ErrorCode::unavailable, leader.empty() ? "no coordinator leads at present"
-                                                      : "it has not caught up with the leader"};
+  if (state.problem_is_of_raft) return Error{base::ErrorCode::unavailable, state.problem};
+  return Error{base::ErrorCode::unavailable, leader.empty()
+                                                 ? "no coordinator leads at present"
+                                                 : "it has not caught up with the leader"};
 }
 
 // Each live worker has one series, so that an alert can name it.
@@ -36,36 +35,36 @@ void add_conditions(const KnownCluster& state, status::Metrics& metrics) {
 
 std::string health_json(const KnownCluster& state, const std::string& version) {
   const auto& workers = state.worker_counts;
-  return ordered_json{{"status", "healthy"},
-                      {"coordinator_id", state.raft.node_id},
-                      {"version", version},
-                      {"able_to_act", state.problem.empty()},
-                      {"problem", state.problem},
-                      {"raft",
-                       {{"state", name_of(state.raft.role)},
-                        {"is_leader", state.raft.role == consensus::Role::leader},
-                        {"leader_id", state.raft.leader_id},
-                        {"leader_address", state.raft.leader_address},
-                        {"node_id", state.raft.node_id},
-                        {"term", state.raft.term},
-                        {"commit_index", state.raft.commit_index},
-                        {"applied_index", state.raft.applied_index}}},
-                      {"workers",
-                       {{"total", workers.total},
-                        {"active", workers.active},
-                        {"suspect", workers.suspect},
-                        {"draining", workers.draining},
-                        {"quarantined", workers.quarantined},
-                        {"dead", workers.dead}}},
-                      {"capacity",
-                       {{"total", state.capacity.total},
-                        {"used", state.capacity.used},
-                        {"available", state.capacity.available}}},
-                      {"scheduler",
-                       {{"tasks_assigned", state.scheduler.tasks_assigned},
-                        {"assignments_failed", state.scheduler.assignments_failed},
-                        {"poll_cycles", state.scheduler.poll_cycles},
-                        {"queue_depth", state.scheduler.queue_depth}}}}
+  return nlohmann::ordered_json{{"status", "healthy"},
+                                {"coordinator_id", state.raft.node_id},
+                                {"version", version},
+                                {"able_to_act", state.problem.empty()},
+                                {"problem", state.problem},
+                                {"raft",
+                                 {{"state", name_of(state.raft.role)},
+                                  {"is_leader", state.raft.role == consensus::Role::leader},
+                                  {"leader_id", state.raft.leader_id},
+                                  {"leader_address", state.raft.leader_address},
+                                  {"node_id", state.raft.node_id},
+                                  {"term", state.raft.term},
+                                  {"commit_index", state.raft.commit_index},
+                                  {"applied_index", state.raft.applied_index}}},
+                                {"workers",
+                                 {{"total", workers.total},
+                                  {"active", workers.active},
+                                  {"suspect", workers.suspect},
+                                  {"draining", workers.draining},
+                                  {"quarantined", workers.quarantined},
+                                  {"dead", workers.dead}}},
+                                {"capacity",
+                                 {{"total", state.capacity.total},
+                                  {"used", state.capacity.used},
+                                  {"available", state.capacity.available}}},
+                                {"scheduler",
+                                 {{"tasks_assigned", state.scheduler.tasks_assigned},
+                                  {"assignments_failed", state.scheduler.assignments_failed},
+                                  {"poll_cycles", state.scheduler.poll_cycles},
+                                  {"queue_depth", state.scheduler.queue_depth}}}}
       .dump();
 }
 

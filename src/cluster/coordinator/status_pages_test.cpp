@@ -9,8 +9,6 @@
 namespace zkp::cluster::coordinator {
 namespace {
 
-using io::http::TestClient;
-
 class StatusTest : public CoordinatorTest {};
 
 TEST_F(StatusTest, HealthDescribesTheClusterInOneLine) {
@@ -20,7 +18,7 @@ TEST_F(StatusTest, HealthDescribesTheClusterInOneLine) {
                           {.listen = "127.0.0.1:0"},
                           status_pages(*coordinator, *store_, {.version = "1.2.3"}), random_)
                           .value();
-  TestClient client(server->address());
+  io::http::TestClient client(server->address());
   const auto reply = client.get("/health");
   EXPECT_EQ(reply.status, 200U);
   EXPECT_EQ(reply.body.find(' '), std::string::npos);

@@ -13,8 +13,6 @@
 namespace zkp::cluster::coordinator {
 namespace {
 
-using task::Term;
-
 constexpr base::Duration kFirstRetry{100}, kMaxRetry{2000};
 constexpr std::size_t kMaxInBatch = 256;
 // Larger inputs and proofs get calls of their own, so that they delay no others.
@@ -80,7 +78,7 @@ struct CallQueue {
 // Code that runs in a lane must not use `this`, which may have been destroyed by then.
 class BatchedWork final : public TermWork {
  public:
-  BatchedWork(Term term, Dependencies deps) : term_(term), deps_(std::move(deps)) {
+  BatchedWork(task::Term term, Dependencies deps) : term_(term), deps_(std::move(deps)) {
     take_over(kFirstRetry);
   }
 
@@ -253,7 +251,7 @@ class BatchedWork final : public TermWork {
     });
   }
 
-  const Term term_;
+  const task::Term term_;
   const Dependencies deps_;
   // Callbacks hold weak pointers to this token, to find out whether this object still exists.
   const std::shared_ptr<const int> alive_ = std::make_shared<int>();
@@ -275,7 +273,7 @@ class BatchedWork final : public TermWork {
 
 }  // namespace
 
-std::unique_ptr<TermWork> TermWork::start(Term term, Dependencies deps) {
+std::unique_ptr<TermWork> TermWork::start(task::Term term, Dependencies deps) {
   return std::make_unique<BatchedWork>(term, std::move(deps));
 }
 

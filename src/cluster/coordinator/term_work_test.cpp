@@ -11,7 +11,6 @@ namespace {
 
 // Tests that the leader batches its work, and that one failing or slow job delays no other.
 
-using task::Status;
 using task::TaskId;
 using Fault = store::FaultyStore::Fault;
 
@@ -71,7 +70,7 @@ TEST_F(CoordinatorTest, AmongManyProofsAtOnceOnlyTheWrongOneIsRejected) {
   }
   for (std::size_t i = 0; i < kWorkers; ++i) {
     workers[i]->next(v1::Instruction::kAck);
-    EXPECT_EQ(find(TaskId::parse(refs[i].task_id()).value()).status == Status::completed,
+    EXPECT_EQ(find(TaskId::parse(refs[i].task_id()).value()).status == task::Status::completed,
               i != kLiar);
   }
   EXPECT_EQ(coordinator->cluster().worker_counts.quarantined, 1U);
@@ -96,7 +95,7 @@ TEST_F(CoordinatorTest, AProofThatOvertakesTheWriteOfItsStartKeepsThatStart) {
   send_event(*coordinator, worker, started);
   ASSERT_EQ(is_writing.get_future().wait_for(base::kTestTimeout), std::future_status::ready);
   succeed(*coordinator, worker, ref, prove(inputs_of("7")));
-  wait_for(id, Status::completed);
+  wait_for(id, task::Status::completed);
   EXPECT_TRUE(find(id).started_at.has_value());
   may_go_on.set_value();
 }
@@ -120,7 +119,7 @@ TEST_F(CoordinatorTest, ARemovalOfFilesThatHangsDelaysNeitherTasksNorTheirRemova
   const WorkerPtr worker = join(*coordinator, hello("worker-1"));
   const TaskId id = submit();
   succeed(*coordinator, worker, next_assignment(worker), prove(inputs_of("7")));
-  wait_for(id, Status::completed);
+  wait_for(id, task::Status::completed);
   ASSERT_TRUE(base::eventually([&] { return !store_->tasks().find(old).ok(); }));
   may_go_on.set_value();
 }

@@ -10,11 +10,10 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 using statement::InputKind;
-using store::Circuit;
 using task::TaskId;
 
 base::Status find_inputs(const statement::CircuitId& id, const Dependencies& deps) {
-  ZKP_TRY(const Circuit circuit, deps.store.circuits().find_circuit(id));
+  ZKP_TRY(const store::Circuit circuit, deps.store.circuits().find_circuit(id));
   ZKP_TRY(const base::Bytes program, read_artifact(deps.artifacts, circuit.program_digest));
   ZKP_TRY(const auto inputs, deps.checker.inputs_of(program));
   return deps.store.circuits().set_inputs(id, inputs);
@@ -26,7 +25,7 @@ base::Status resume(const TaskId& id, const SharedKey& key, const Dependencies& 
   if (!sealed) return {};
   ZKP_TRY(const base::SecretBytes plain, key.open(id, *sealed));
   ZKP_TRY(const auto task, deps.store.tasks().find(id));
-  ZKP_TRY(const Circuit circuit, deps.store.circuits().find_circuit(task.statement.circuit));
+  ZKP_TRY(const store::Circuit circuit, deps.store.circuits().find_circuit(task.statement.circuit));
 
   store::Unconverted::Inputs inputs;
   if (base::as_text(plain.reveal()).starts_with("wtns")) inputs.kind = InputKind::witness;

@@ -5,8 +5,8 @@
 
 #include "base/test_source_path.h"
 #include "cluster/gateway/access/token_handler.h"
+#include "cluster/gateway/requests/limiters.h"
 #include "cluster/gateway/requests/operations.h"
-#include "cluster/gateway/requests/permits.h"
 #include "cluster/gateway/test_gateway.h"
 #include "cluster/store/testing/faulty_store.h"
 #include "cluster/store/upload_store.h"

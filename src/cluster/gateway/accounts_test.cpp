@@ -12,11 +12,9 @@ namespace zkp::cluster::gateway::accounts_test {
 namespace {
 
 using nlohmann::json;
-using std::chrono::days;
 using store::FaultyStore;
 using testing::ElementsAre;
 using testing::HasSubstr;
-using testing::Not;
 
 json sum_of(int a, int b) { return {{"circuit_type", "addition"}, {"private_inputs", {a, b}}}; }
 
@@ -99,7 +97,7 @@ TEST_F(AccountsTest, EachTaskOfABatchHasItsOwnResult) {
   EXPECT_EQ(pointer(1), "/tasks/1/private_inputs/1");
   EXPECT_EQ(pointer(2), "/tasks/2");
   EXPECT_EQ(pointer(3), "/tasks/3/circuit_type");
-  EXPECT_THAT(reply.body, Not(HasSubstr("-secret-")));
+  EXPECT_THAT(reply.body, testing::Not(HasSubstr("-secret-")));
   EXPECT_EQ(reply.header("Retry-After"), "");
 
   const std::string id = body["results"][4]["task"]["task_id"];
@@ -216,11 +214,11 @@ TEST_F(AccountsTest, TheTasksOfADeletedCircuitKeepTheirProofsAndKeys) {
 TEST_F(AccountsTest, UsageHasTheDaysOfTasksAndOfFiles) {
   add("vote", "key");  // The date is 2023-11-14.
   add("foreign", "key", "other");
-  clock_.advance(days(1));
+  clock_.advance(std::chrono::days(1));
   submit(kVote);
   const auto task = run_next();
   complete(task, proved_addition().proof);
-  clock_.advance(days(1));
+  clock_.advance(std::chrono::days(1));
   ASSERT_EQ(remove("vote").status, 200U);
   const json body = usage("from=2023-11-15&to=2023-11-15");
   const json used{{"proofs", 1},
@@ -259,7 +257,7 @@ TEST_F(AccountsTest, PagesOfUsageAddUpToTheWholeList) {
          {kVote, kAddition, R"({"circuit_type": "test", "public_inputs": [1]})"}) {
       EXPECT_TRUE(store_->tasks().cancel(submit(body), clock_.now()).ok());
     }
-    clock_.advance(days(2));
+    clock_.advance(std::chrono::days(2));
   }
   for (const auto& [by, count] :
        {std::pair("day", 9U + 7 + 5 + 3 + 2 * 4), std::pair("circuit", 6U)}) {

@@ -5,14 +5,13 @@ namespace {
 
 using nlohmann::json;
 using statement::SetupKind;
-using store::Circuit;
 using testing::HasSubstr;
 
 // Tests for the versions of a registered circuit, "vote".
 class CircuitNameTest : public GatewayTest {
  protected:
   std::string add(const std::string& verification_key_json, SetupKind setup_kind) {
-    Circuit circuit;
+    store::Circuit circuit;
     circuit.circuit_digest = "sha256:" + std::string(64, 'c');
     circuit.program_digest = "sha256:" + std::string(64, 'd');
     circuit.key_digest = base::digest_name(base::sha256(base::as_bytes(verification_key_json)));

@@ -7,22 +7,19 @@
 
 #include "base/log/log.h"
 #include "cluster/gateway/access/api_key_handler.h"
-#include "cluster/gateway/access/audit_log.h"
 #include "cluster/gateway/access/token_handler.h"
 #include "cluster/gateway/circuits/circuit_handler.h"
-#include "cluster/gateway/circuits/current_version.h"
 #include "cluster/gateway/circuits/deletion_handler.h"
 #include "cluster/gateway/circuits/registration_handler.h"
-#include "cluster/gateway/circuits/revocation.h"
 #include "cluster/gateway/circuits/usage_handler.h"
+#include "cluster/gateway/circuits/version_handlers.h"
 #include "cluster/gateway/cluster/cluster_handler.h"
-#include "cluster/gateway/cluster/statistics.h"
+#include "cluster/gateway/cluster/history.h"
 #include "cluster/gateway/embedded_files.h"
 #include "cluster/gateway/old_records.h"
 #include "cluster/gateway/requests/lanes.h"
 #include "cluster/gateway/requests/operations.h"
 #include "cluster/gateway/requests/plain_content.h"
-#include "cluster/gateway/requests/query_warnings.h"
 #include "cluster/gateway/requests/replies.h"
 #include "cluster/gateway/requests/request_metrics.h"
 #include "cluster/gateway/requests/request_parameters.h"
@@ -32,20 +29,17 @@
 #include "cluster/gateway/tasks/proof_handler.h"
 #include "cluster/gateway/tasks/task_watch.h"
 #include "cluster/gateway/tasks/verify_handler.h"
-#include "cluster/gateway/uploads/sweeper.h"
 #include "cluster/gateway/uploads/upload_handler.h"
+#include "cluster/gateway/uploads/uploads.h"
 #include "cluster/gateway/webhooks/dispatcher.h"
 #include "cluster/gateway/webhooks/webhook_handler.h"
-#include "cluster/status/readiness_log.h"
+#include "cluster/status/status_server.h"
 #include "io/http/blocking_pool.h"
 #include "io/http/server.h"
 
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
 using http::Request;
 using Reply = base::Result<http::Response>;
 
@@ -168,7 +162,7 @@ class HttpGateway final : public Gateway {
     ZKP_TRY(const std::uint64_t memory_bytes, memory_for_requests(options_));
     ZKP_TRY(auto sites, http::Sites::from_urls(options_.public_urls, options_.cors_origins,
                                                options_.certificate.has_value()));
-    http::Server::Options options{
+    http::HttpServerOptions options{
         .listen = options_.listen,
         .listen_socket = options_.listen_socket,
         .certificate = options_.certificate,
@@ -523,7 +517,7 @@ class HttpGateway final : public Gateway {
         request.header("Accept").value_or("").find("text/html") != std::string_view::npos;
     if (browser) {
       auto page =
-          embedded_file(dashboard_files(), "index.html", request, io::http::Scripts::javascript);
+          embedded_file(dashboard_files(), "index.html", request, http::Scripts::javascript);
       page->headers.emplace_back("Vary", "Accept");
       co_return page;
     }
@@ -532,14 +526,14 @@ class HttpGateway final : public Gateway {
 
   static http::Awaitable<Reply> asset(const Request& request) {
     co_return embedded_file(dashboard_files(), request.parameter("file"), request,
-                            io::http::Scripts::javascript);
+                            http::Scripts::javascript);
   }
 
   static http::Awaitable<Reply> page(const Request& request) {
     const auto page = request.parameters.find("page");
     co_return embedded_file(documentation_files(),
                             page == request.parameters.end() ? "index.html" : page->second, request,
-                            io::http::Scripts::with_webassembly);
+                            http::Scripts::with_webassembly);
   }
 
   const Options options_;

@@ -15,7 +15,7 @@
 #include "cluster/gateway/cluster/pools.h"
 #include "cluster/gateway/lookup/cluster_view.h"
 #include "cluster/gateway/requests/fingerprints.h"
-#include "cluster/gateway/webhooks/webhook_options.h"
+#include "cluster/gateway/webhooks/destinations.h"
 #include "cluster/input_seal/input_seal.h"
 #include "cluster/proofs/checker.h"
 #include "cluster/status/metrics.h"

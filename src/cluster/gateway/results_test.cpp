@@ -4,7 +4,6 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/use_future.hpp>
 
-#include "cluster/gateway/access/access.h"
 #include "cluster/gateway/requests/request_parameters.h"
 #include "cluster/gateway/results/stream_watch.h"
 #include "cluster/gateway/tasks/proof_request.h"
@@ -146,7 +145,7 @@ TEST_F(ResultsTest, ListsFilterByLabelsWorkerAndTime) {
   }
 }
 
-TEST_F(ResultsTest, AListWithTheFiltersOfRelease4NeverEndsAPageEarly) {
+TEST_F(ResultsTest, AListWithOnlyStatusAndCircuitNeverEndsAPageEarly) {
   const auto max_skipped = [](const char* name, const char* value) {
     io::http::Request request;
     request.query = {{"status", "failed"}, {name, value}};

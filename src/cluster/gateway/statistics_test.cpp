@@ -1,3 +1,4 @@
+#include "base/text/rfc3339.h"
 #include "cluster/gateway/cluster/history.h"
 #include "cluster/gateway/test_gateway.h"
 #include "cluster/store/testing/faulty_store.h"
@@ -9,7 +10,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using nlohmann::json;
-using testing::SizeIs;
 
 std::uint64_t sum(const json& values) {
   std::uint64_t all = 0;
@@ -45,7 +45,7 @@ TEST_F(StatisticsTest, ShowsOneValueForEachStep) {
   const json shown = statistics();
   EXPECT_EQ(shown["step_s"], 15);
   for (const char* name : {"submitted", "completed", "failed", "pending"}) {
-    EXPECT_THAT(shown[name], SizeIs(60)) << name;
+    EXPECT_THAT(shown[name], testing::SizeIs(60)) << name;
   }
   EXPECT_EQ(shown["submitted"][59], 3);
   EXPECT_EQ(shown["submitted"][58], 1);

@@ -1,6 +1,6 @@
 #include "cluster/catalogue/inputs_json.h"
 #include "cluster/gateway/test_gateway.h"
-#include "cluster/store/request_identity.h"
+#include "cluster/store/tasks.h"
 
 namespace zkp::cluster::gateway {
 namespace {

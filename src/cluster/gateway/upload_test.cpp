@@ -5,9 +5,8 @@
 #include "cluster/gateway/test_circuit_files.h"
 #include "cluster/gateway/test_gateway.h"
 #include "cluster/input_seal/sealed_parts.h"
-#include "cluster/store/request_identity.h"
+#include "cluster/store/tasks.h"
 #include "cluster/store/testing/faulty_store.h"
-#include "cluster/store/upload_store.h"
 
 namespace zkp::cluster::gateway {
 namespace {
@@ -16,7 +15,6 @@ namespace {
 
 using io::http::TestReply;
 using nlohmann::json;
-using store::Role;
 using testing::HasSubstr;
 
 class PartsTest : public GatewayTest {
@@ -109,7 +107,7 @@ class PartsTest : public GatewayTest {
     return witness;
   }
 
-  const std::string admin_ = issue("default", Role::admin);
+  const std::string admin_ = issue("default", store::Role::admin);
   std::string key_ = admin_, idempotency_key_;
   const std::string zkey_ = test_file("product.zkey"), witness_ = witness_of(700);
   const Part task_{"task", R"({"circuit_type": "product"})"};
@@ -238,11 +236,11 @@ TEST_F(PartsTest, NamesWhatIsWrong) {
 TEST_F(PartsTest, BelongsToItsProjectRoleAndVisitor) {
   const std::string witness = upload("witness", witness_), key = upload("zkey", zkey_);
   const std::string ann = new_token("ann"), bob = new_token("bob");
-  key_ = issue("other", Role::admin);
+  key_ = issue("other", store::Role::admin);
   EXPECT_EQ(put_part(witness, 0, witness_).status, 404U);
   EXPECT_EQ(send("DELETE", "/api/v1/uploads/" + witness).status, 404U);
   EXPECT_EQ(submit_upload(witness).status, 404U);
-  key_ = issue("default", Role::submit);
+  key_ = issue("default", store::Role::submit);
   EXPECT_EQ(begin("zkey", zkey_).status, 403U);
   EXPECT_EQ(send("DELETE", "/api/v1/uploads/" + key).status, 404U);
 

@@ -18,7 +18,6 @@ namespace {
 namespace http = io::http;
 using namespace std::chrono_literals;
 using nlohmann::json;
-using testing::HasSubstr;
 
 struct Delivery {
   std::string name, id, timestamp, signatures, body;
@@ -224,7 +223,7 @@ TEST_F(WebhooksTest, DeliversLaterTasksWithTheirResultsAndSignatures) {
       (json{{"type", "task.completed"}, {"timestamp", task["completed_at"]}, {"data", task}}));
   EXPECT_TRUE(reaches("delivered", 1));
   EXPECT_EQ(state()["backlog"], 0);
-  EXPECT_THAT(client().get("/api/v1/webhooks").body, testing::Not(HasSubstr("whsec_")));
+  EXPECT_THAT(client().get("/api/v1/webhooks").body, testing::Not(testing::HasSubstr("whsec_")));
   EXPECT_EQ(client().request("DELETE", path_, "").status, 200U);
   EXPECT_EQ(client().get(path_).status, 404U);
   EXPECT_EQ(client().get("/api/v1/audit-log").json()["entries"].size(), 2U);

@@ -16,7 +16,6 @@ namespace {
 namespace groth16 = prover::systems::groth16;
 
 using base::Bytes;
-using base::ByteView;
 using groth16::Fr;
 using groth16::Instance;
 using groth16::ProvingKey;
@@ -188,7 +187,7 @@ TEST_F(ShareAttacks, TheSameAnswerKeyAndNonceTwice) {
   const OpenedShare opened =
       operators_[0].open_share(digest_of(key_), sealed_[0].bytes, kNow).value();
   const std::string first = "answer and receipt 1", second = "answer and receipt 2";
-  const auto difference = [](ByteView a, ByteView b) {
+  const auto difference = [](base::ByteView a, base::ByteView b) {
     Bytes bytes;
     for (std::size_t i = 0; i < a.size(); ++i) bytes.push_back(a[i] ^ b[i]);
     return bytes;

@@ -12,8 +12,6 @@ namespace {
 
 using base::Bytes;
 using base::ByteView;
-using base::Error;
-using base::ErrorCode;
 
 constexpr std::size_t kAttemptBytes = sizeof(ShareHeader::attempt);
 constexpr std::size_t kHeaderBytes = kAttemptBytes + 8;
@@ -42,9 +40,9 @@ base::HpkeContext context_of(const Bytes& associated) {
 
 base::Result<ShareHeader> share_header_of(ByteView sealed) {
   if (sealed.size() < kKeyIdBytes + kHeaderBytes) {
-    return Error{ErrorCode::data_loss,
-                 fmt::format("encrypted share: want at least {} bytes, got {}",
-                             kKeyIdBytes + kHeaderBytes, sealed.size())};
+    return base::Error{base::ErrorCode::data_loss,
+                       fmt::format("encrypted share: want at least {} bytes, got {}",
+                                   kKeyIdBytes + kHeaderBytes, sealed.size())};
   }
   const ByteView bytes = sealed.subspan(kKeyIdBytes, kHeaderBytes);
   ShareHeader header;
@@ -72,7 +70,7 @@ base::Result<OpenedShare> InputKeys::open_share(const base::Sha256Digest& zkey, 
   ZKP_TRY(const base::SecretBytes* const key, key_for(sealed));
   ZKP_TRY(const ShareHeader header, share_header_of(sealed));
   if (static_cast<std::uint64_t>(base::to_unix_ms(now)) / 1000 >= header.expires_s) {
-    return Error{ErrorCode::deadline_exceeded, "the encrypted share has expired"};
+    return base::Error{base::ErrorCode::deadline_exceeded, "the encrypted share has expired"};
   }
   const Bytes associated = concatenate(bytes_of(header), zkey);
   OpenedShare opened;

@@ -18,7 +18,6 @@
 #include "prover/systems/flaws.h"
 #include "prover/systems/verifier.h"
 #include "statement/catalogue_entry.h"
-#include "statement/expected_signals.h"
 #include "statement/input_signal.h"
 #include "statement/proof_systems.h"
 #include "statement/setup_kind.h"

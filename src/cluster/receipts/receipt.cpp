@@ -10,8 +10,8 @@
 #include "base/os/file.h"
 #include "base/os/format_version.h"
 #include "base/os/secret_file.h"
+#include "base/text/rfc3339.h"
 #include "io/certificates/authority.h"
-#include "io/certificates/in_file.h"
 
 namespace zkp::cluster {
 namespace {
@@ -21,13 +21,12 @@ using base::Error;
 using base::ErrorCode;
 using certificates::in_file;
 using nlohmann::json;
-using nlohmann::ordered_json;
 using Digest = std::unique_ptr<EVP_MD_CTX, certificates::Free<EVP_MD_CTX_free>>;
 
 constexpr const char* kAlgorithm = "EdDSA";
 constexpr std::size_t kSignatureBytes = 64;  // The size of an Ed25519 signature.
 
-std::string encode(const ordered_json& value) {
+std::string encode(const nlohmann::ordered_json& value) {
   return base::to_base64url(base::as_bytes(value.dump()));
 }
 
@@ -132,14 +131,14 @@ base::Result<std::unique_ptr<ReceiptSigner>> ReceiptSigner::open(
 
 std::string ReceiptSigner::sign(const Receipt& receipt) {
   const std::shared_ptr<const Key> key = key_->current();
-  ordered_json payload{{"task", receipt.task},
-                       {"circuit", receipt.circuit},
-                       {"key", receipt.key},
-                       {"worker", receipt.worker},
-                       {"attempt", receipt.attempt},
-                       {"started_at", base::to_rfc3339(receipt.started_at)},
-                       {"finished_at", base::to_rfc3339(receipt.finished_at)}};
-  payload.update(ordered_json(receipt.result));
+  nlohmann::ordered_json payload{{"task", receipt.task},
+                                 {"circuit", receipt.circuit},
+                                 {"key", receipt.key},
+                                 {"worker", receipt.worker},
+                                 {"attempt", receipt.attempt},
+                                 {"started_at", base::to_rfc3339(receipt.started_at)},
+                                 {"finished_at", base::to_rfc3339(receipt.finished_at)}};
+  payload.update(nlohmann::ordered_json(receipt.result));
   const std::string text = key->header + '.' + encode(payload);
   const Digest digest(EVP_MD_CTX_new());
   std::array<std::uint8_t, kSignatureBytes> signature{};

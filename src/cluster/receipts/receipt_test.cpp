@@ -11,7 +11,6 @@
 namespace zkp::cluster {
 namespace {
 
-using base::ErrorCode;
 using io::certificates::kWorker;
 using testing::HasSubstr;
 namespace certificates = io::certificates;
@@ -144,7 +143,7 @@ TEST_F(ReceiptTest, ErrorsSayWhichFileIsWrong) {
   const auto folder = worker();
   const auto code_of = [](const auto& result) { return result.error().code; };
   EXPECT_EQ(code_of(ReceiptSigner::open(cluster_.issue(kWorker), "worker-1")),
-            ErrorCode::not_found);
+            base::ErrorCode::not_found);
   const auto other = ReceiptSigner::open(folder, "worker-2");
   EXPECT_THAT(other.error().message, HasSubstr("receipt.crt: want a certificate for the worker"));
   std::filesystem::copy_file(worker() / certificates::kReceiptKeyFile,

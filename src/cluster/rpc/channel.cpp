@@ -1,7 +1,5 @@
 #include "cluster/rpc/channel.h"
 
-#include <chrono>
-
 #include <absl/synchronization/mutex.h>
 
 #include "cluster/rpc/status.h"

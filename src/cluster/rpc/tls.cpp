@@ -18,7 +18,6 @@
 namespace zkp::cluster::rpc {
 namespace {
 
-using io::certificates::Identity;
 using io::certificates::RejectionLog;
 using io::certificates::Role;
 
@@ -83,7 +82,7 @@ bool may_call(Role role, std::string_view call) {
   return false;
 }
 
-std::optional<Identity> identity_in(const grpc::AuthContext& context) {
+std::optional<io::certificates::Identity> identity_in(const grpc::AuthContext& context) {
   for (const grpc::string_ref& uri : context.FindPropertyValues(GRPC_PEER_URI_PROPERTY_NAME)) {
     const auto identity = io::certificates::parse_uri(view(uri));
     if (identity.ok()) return *identity;
@@ -101,7 +100,7 @@ class CallPermissions final : public grpc::AuthMetadataProcessor {
                        OutputMetadata* /*consumed*/, OutputMetadata* /*response*/) override {
     const auto path = metadata.find(":path");
     const std::string_view call = path == metadata.end() ? "" : view(path->second);
-    const std::optional<Identity> caller = identity_in(*context);
+    const std::optional<io::certificates::Identity> caller = identity_in(*context);
     if (caller && may_call(caller->role, call)) return grpc::Status::OK;
     const std::string reason = fmt::format("the certificate of {} does not allow this call",
                                            caller ? to_uri(*caller) : "an unknown client");
@@ -155,7 +154,7 @@ std::shared_ptr<grpc::ServerCredentials> server_credentials(
   return credentials;
 }
 
-std::optional<Identity> caller_of(const grpc::ServerContextBase& context) {
+std::optional<io::certificates::Identity> caller_of(const grpc::ServerContextBase& context) {
   const auto authentication = context.auth_context();
   return authentication == nullptr ? std::nullopt : identity_in(*authentication);
 }

@@ -15,7 +15,6 @@
 namespace zkp::cluster::rpc::tls_test {
 namespace {
 
-using io::certificates::Cluster;
 using io::certificates::Identity;
 using io::certificates::kGateway;
 using io::certificates::kNodeLifetime;
@@ -95,8 +94,8 @@ class Tls : public testing::Test {
   }
 
   const base::TemporaryFolder temporary_;
-  Cluster cluster_{temporary_.path() / "ours"};
-  Cluster other_{temporary_.path() / "other"};
+  io::certificates::Cluster cluster_{temporary_.path() / "ours"};
+  io::certificates::Cluster other_{temporary_.path() / "other"};
   const path server_folder_ = cluster_.issue(io::certificates::kCoordinator);
   Leader leader_;
   FakeAdministration administrators_;

@@ -1,21 +1,18 @@
 #include "cluster/settings/members.h"
 
 #include <algorithm>
-#include <charconv>
 #include <vector>
 
 #include <fmt/format.h>
+
+#include "base/text/host.h"
 
 namespace zkp::cluster::settings {
 namespace {
 
 bool is_address(std::string_view text) {
-  const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos || colon == 0) return false;
-  const std::string_view port = text.substr(colon + 1);
-  unsigned number = 0;
-  const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), number);
-  return error == std::errc() && end == port.data() + port.size() && number > 0 && number <= 65535;
+  const auto address = base::parse_host_port(text);
+  return address && address->port != 0;
 }
 
 }  // namespace

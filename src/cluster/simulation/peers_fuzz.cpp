@@ -3,7 +3,7 @@
 #include <memory>
 #include <ostream>
 
-#include "base/log/log_to_stream.h"
+#include "base/log/log.h"
 #include "cluster/coordinator/coordinator.h"
 #include "cluster/protocol_version/protocol_version.h"
 #include "cluster/simulation/simulated_loop.h"

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/log/log_to_stream.h"
+#include "base/log/log.h"
 #include "cluster/store/memory/memory_artifacts.h"
 #include "cluster/store/memory/memory_store.h"
 

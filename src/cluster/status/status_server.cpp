@@ -2,8 +2,9 @@
 
 #include <utility>
 
-#include "cluster/status/readiness_log.h"
+#include "base/log/log.h"
 #include "io/http/blocking_pool.h"
+#include "io/http/problem.h"
 #include "io/http/server.h"
 
 namespace zkp::cluster::status {
@@ -11,6 +12,7 @@ namespace {
 
 namespace http = io::http;
 using http::Request;
+
 using Reply = base::Result<http::Response>;
 
 class HttpStatusServer final : public StatusServer {
@@ -58,6 +60,28 @@ class HttpStatusServer final : public StatusServer {
 };
 
 }  // namespace
+
+io::http::Response ReadinessLog::answer(base::Result<io::http::Response> result,
+                                        const io::http::Request& request,
+                                        const std::string& details) {
+  const std::lock_guard lock(mutex_);
+  if (result.ok()) {
+    if (!std::exchange(reason_, "").empty()) base::log_info("The readiness probe succeeds again");
+    return *std::move(result);
+  }
+  const base::Error& error = result.error();
+  const std::string& reason = details.empty() ? error.message : details;
+  if (std::exchange(reason_, reason) != reason) {
+    if (details.empty() && error.reason == base::Reason::none) {
+      base::log_info("Not ready: {}", reason);
+    } else {
+      base::log_warning("Not ready: {}", reason);
+    }
+  }
+  io::http::Response response = io::http::problem_of(error, request.request_id);
+  response.is_logged = true;
+  return response;
+}
 
 base::Result<std::unique_ptr<StatusServer>> StatusServer::start(const Options& options,
                                                                 StatusPages pages,

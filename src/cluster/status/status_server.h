@@ -2,14 +2,29 @@
 
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <string>
 
 #include "base/random.h"
 #include "base/result.h"
+#include "io/http/message.h"
 
 // The HTTP server of a service without an API: /health and /ready for the service's supervisor,
 // such as Kubernetes, and /metrics for Prometheus.
 namespace zkp::cluster::status {
+
+// Logs why a program is not ready, once for each change and not for each probe. Thread-safe.
+class ReadinessLog {
+ public:
+  // Returns the response to a readiness probe with this result. `details` of an error are logged
+  // but not sent. An error with details or a base::Reason is a warning, any other is information.
+  io::http::Response answer(base::Result<io::http::Response> result,
+                            const io::http::Request& request, const std::string& details = "");
+
+ private:
+  std::mutex mutex_;
+  std::string reason_;  // The last probe has failed for this reason, unless it is empty.
+};
 
 // The callbacks that produce the pages. They run on the server's threads.
 struct StatusPages {

@@ -12,8 +12,6 @@
 namespace zkp::cluster::status {
 namespace {
 
-using io::http::TestClient;
-
 class StatusServerTest : public testing::Test {
  protected:
   std::unique_ptr<StatusServer> start(base::Result<std::string> ready) {
@@ -28,7 +26,7 @@ class StatusServerTest : public testing::Test {
 
 TEST_F(StatusServerTest, ServesThreePages) {
   const auto server = start(std::string(R"({"status":"ready"})"));
-  TestClient client(server->address());
+  io::http::TestClient client(server->address());
   EXPECT_EQ(client.get("/health").json()["status"], "healthy");
   EXPECT_EQ(client.get("/ready").json()["status"], "ready");
   EXPECT_EQ(client.get("/metrics").body, "zkp_numbers 1\n");
@@ -37,7 +35,7 @@ TEST_F(StatusServerTest, ServesThreePages) {
 
 TEST_F(StatusServerTest, IsHealthyEvenIfItIsNotReady) {
   const auto server = start(base::Error{base::ErrorCode::unavailable, "nobody leads"});
-  TestClient client(server->address());
+  io::http::TestClient client(server->address());
   EXPECT_EQ(client.get("/health").status, 200U);
   const auto reply = client.get("/ready");
   EXPECT_EQ(reply.status, 503U);

@@ -4,14 +4,13 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-
-#include "cluster/store/stored_stages.h"
+#include <nlohmann/json.hpp>
 
 namespace zkp::cluster::store {
 namespace {
 
 using base::Error;
-using base::ErrorCode;
+using task::Stages;
 using task::Task;
 
 base::Result<Task> parse_task(const Row& row) {
@@ -84,6 +83,13 @@ Usage read_usage(const Row& row) {
   return {at(2), at(3), at(4), at(5), at(6)};
 }
 
+constexpr std::pair<const char*, Stages::Duration Stages::*> kStageTimes[] = {
+    {"queue", &Stages::queue},     {"key", &Stages::key},
+    {"program", &Stages::program}, {"witness", &Stages::witness},
+    {"proof", &Stages::proof},     {"verification", &Stages::verification}};
+constexpr std::pair<const char*, bool Stages::*> kStageFlags[] = {
+    {"prepared", &Stages::is_key_prepared}, {"references", &Stages::has_references}};
+
 }  // namespace
 
 std::optional<base::Time> Row::optional_time(int column) const {
@@ -98,7 +104,7 @@ base::Result<TaskId> read_id(const Row& row) { return TaskId::parse(row.text(0))
 base::Result<Task> read_task(const Row& row) {
   auto task = parse_task(row);
   if (task) return task;
-  return Error{ErrorCode::data_loss, "database: tasks: " + task.error().message};
+  return Error{base::ErrorCode::data_loss, "database: tasks: " + task.error().message};
 }
 
 base::Result<task::QueuedTask> read_queued_task(const Row& row) {
@@ -199,7 +205,7 @@ UnfinishedTasks read_unfinished_tasks(const Row& row) {
 base::Result<Circuit> read_circuit(const Row& row) {
   auto circuit = parse_circuit(row);
   if (circuit) return circuit;
-  return Error{ErrorCode::data_loss, "database: circuits: " + circuit.error().message};
+  return Error{base::ErrorCode::data_loss, "database: circuits: " + circuit.error().message};
 }
 
 base::Result<Circuit> read_deleted_circuit(const Row& row) {
@@ -247,7 +253,7 @@ base::Result<ApiKey> read_api_key(const Row& row) {
   const auto role = parse_role(row.text(2));
   const base::Bytes hash = row.bytes(3);
   if (!role || hash.size() != key.secret_hash.size()) {
-    return Error{ErrorCode::data_loss, "database: api_keys: key " + key.id + " is damaged"};
+    return Error{base::ErrorCode::data_loss, "database: api_keys: key " + key.id + " is damaged"};
   }
   key.role = *role;
   std::ranges::copy(hash, key.secret_hash.begin());
@@ -294,5 +300,33 @@ base::Result<Upload> read_upload(const Row& row) {
 ClockMark read_clock_mark(const Row& row) { return {row.time(0), row.time(1), row.time(2)}; }
 
 ClockGap read_clock_gap(const Row& row) { return {row.time(0), row.time(1)}; }
+
+std::optional<std::string> write_stages(const std::optional<Stages>& stages) {
+  if (!stages) return std::nullopt;
+  nlohmann::json json;
+  for (const auto& [name, time] : kStageTimes) json[name] = ((*stages).*time).count();
+  for (const auto& [name, flag] : kStageFlags) json[name] = (*stages).*flag;
+  if (stages->timing) json["timing"] = name_of(*stages->timing);
+  if (stages->witness_time_varies) json["varies"] = true;
+  return json.dump();
+}
+
+std::optional<Stages> parse_stages(std::string_view text) {
+  if (text.empty()) return std::nullopt;
+  nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
+  if (!json.is_object()) return std::nullopt;
+  Stages stages;
+  for (const auto& [name, time] : kStageTimes) {
+    if (json[name].is_number_integer())
+      stages.*time = Stages::Duration(json[name].get<std::int64_t>());
+  }
+  for (const auto& [name, flag] : kStageFlags) stages.*flag = json[name] == true;
+  if (json["timing"].is_string()) {
+    const auto timing = statement::timing_named(json["timing"].get<std::string>());
+    if (timing.ok()) stages.timing = *timing;
+  }
+  stages.witness_time_varies = json["varies"] == true;
+  return stages;
+}
 
 }  // namespace zkp::cluster::store

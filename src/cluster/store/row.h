@@ -2,9 +2,11 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "cluster/store/store.h"
+#include "cluster/task/stages.h"
 
 // The conversion of SQL rows to the store's types, which both drivers use. Each macro lists the
 // columns that the functions below it read. Macros are needed because only literals can be
@@ -133,5 +135,10 @@ std::pair<UsageKey, Usage> read_usage_row(const Row& row);
 UsageTotal read_usage_total(const Row& row);
 ClockMark read_clock_mark(const Row& row);
 ClockGap read_clock_gap(const Row& row);
+
+// The column `stages` of an attempt, which is a JSON object with times in microseconds.
+std::optional<std::string> write_stages(const std::optional<task::Stages>& stages);
+// Returns nullopt unless the text is a JSON object. Members that a later version adds are ignored.
+std::optional<task::Stages> parse_stages(std::string_view text);
 
 }  // namespace zkp::cluster::store

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "cluster/store/page.h"
-
 namespace zkp::cluster::store {
 
 IdRange id_range_of(const TaskFilter& filter) {

@@ -7,7 +7,6 @@
 #include "cluster/store/accounts.h"
 #include "cluster/store/circuits.h"
 #include "cluster/store/clock_store.h"
-#include "cluster/store/page.h"
 #include "cluster/store/results.h"
 #include "cluster/store/tasks.h"
 #include "cluster/store/upload_store.h"

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <map>
 #include <optional>
 #include <set>
@@ -11,11 +12,24 @@
 #include "cluster/store/aliases.h"
 #include "cluster/store/inventory.h"
 #include "cluster/store/usage.h"
-#include "statement/expected_signals.h"
+#include "statement/statement.h"
 
 // The tasks in the store: their submission, their queues, and the transitions that the leader
 // makes. store.h has the rules that hold for all calls.
 namespace zkp::cluster::store {
+
+// What recognizes a repeated request: the client's idempotency key, and keyed hashes of the
+// request's text and of its values. All are empty if the client has sent no key.
+//
+// Equal requests have equal digests, so only hashed() is stored. It hides the key, and mixes it
+// into the digests. These then differ between tasks, and nobody can test a guess of the inputs
+// without the idempotency key.
+struct RequestIdentity {
+  std::string key, request_digest = {}, values_digest = {};
+
+  // Leaves empty members empty. PostgreSQL's hash_keys_of() must give the same result.
+  [[nodiscard]] RequestIdentity hashed(const ProjectId& project) const;
+};
 
 // A client's request for one proof, as a gateway hands it to the store.
 struct Submission {
@@ -271,5 +285,14 @@ base::Error queue_is_full(std::uint64_t pending);
 base::Error quota_is_used_up();
 // Returns the failure that fail_overdue() stores.
 task::Failure deadline_failure();
+
+// Cuts a list that was read with a limit of `limit` + 1 down to one page. Returns whether there is
+// another page.
+template <class Item>
+bool end_page(std::vector<Item>& items, std::size_t limit) {
+  if (items.size() <= limit) return false;
+  items.erase(items.begin() + static_cast<std::ptrdiff_t>(limit), items.end());
+  return true;
+}
 
 }  // namespace zkp::cluster::store

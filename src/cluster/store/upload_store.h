@@ -10,7 +10,7 @@
 #include "cluster/store/inventory.h"
 #include "cluster/task/ids.h"
 #include "cluster/task/parts.h"
-#include "statement/expected_signals.h"
+#include "statement/statement.h"
 
 // The records of files that clients send in parts. The parts themselves are in the ArtifactStore.
 //

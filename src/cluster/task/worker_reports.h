@@ -74,4 +74,13 @@ struct SetupFailed {
   std::string message;
 };
 
+// The state of a worker that the coordinators replicate, so that it survives a change of leader. A
+// worker without a record is neither draining nor quarantined.
+struct WorkerRecord {
+  bool draining = false;     // An operator drained the worker, and it has not left yet.
+  bool quarantined = false;  // The worker sent a wrong proof or key.
+  std::string reason;        // The reason for the quarantine.
+  friend bool operator==(const WorkerRecord&, const WorkerRecord&) = default;
+};
+
 }  // namespace zkp::cluster::task

@@ -6,7 +6,7 @@
 
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "base/trace_parent.h"
+#include "base/trace.h"
 
 namespace zkp::cluster::tracing {
 namespace {

@@ -3,7 +3,6 @@
 #include <vector>
 
 #include "cluster/task/transitions.h"
-#include "cluster/tracing/otlp/sampler.h"
 #include "cluster/tracing/otlp/span.h"
 
 // Describes a task that has ended as spans, in pure functions.

@@ -9,7 +9,6 @@
 namespace zkp::cluster::tracing::task_spans_test {
 namespace {
 
-using otlp::Attributes;
 using otlp::Span;
 using testing::ElementsAre;
 
@@ -87,16 +86,16 @@ TEST_F(TaskSpans, ShowEachWaitAndAttemptUnderTheCallersSpan) {
     EXPECT_EQ(span.trace_id, kTraceId);
     EXPECT_EQ(span.parent_id, span.name == "zkp.task" ? kCaller : all[0].span_id);
   }
-  EXPECT_EQ(all[0].attributes, (Attributes{{"zkp.task.id", record_.task.id.to_string()},
-                                           {"zkp.task.status", "completed"},
-                                           {"zkp.task.priority", 5},
-                                           {"zkp.task.attempts", 3},
-                                           {"zkp.task.input_kind", "signals"},
-                                           {"zkp.project", "shop"},
-                                           {"zkp.circuit", "vote@2"}}));
-  EXPECT_EQ(all[2].attributes, (Attributes{{"zkp.attempt.number", 1},
-                                           {"zkp.attempt.outcome", "out_of_memory"},
-                                           {"zkp.worker.id", "worker-1"}}));
+  EXPECT_EQ(all[0].attributes, (otlp::Attributes{{"zkp.task.id", record_.task.id.to_string()},
+                                                 {"zkp.task.status", "completed"},
+                                                 {"zkp.task.priority", 5},
+                                                 {"zkp.task.attempts", 3},
+                                                 {"zkp.task.input_kind", "signals"},
+                                                 {"zkp.project", "shop"},
+                                                 {"zkp.circuit", "vote@2"}}));
+  EXPECT_EQ(all[2].attributes, (otlp::Attributes{{"zkp.attempt.number", 1},
+                                                 {"zkp.attempt.outcome", "out_of_memory"},
+                                                 {"zkp.worker.id", "worker-1"}}));
 }
 
 TEST_F(TaskSpans, HaveOnlyTheCodeOfAFailure) {

@@ -9,8 +9,6 @@
 namespace zkp::cluster::tracing {
 namespace {
 
-using task::TaskId;
-
 // A task is given up after so many failed reads, so that it cannot hold up the others for good.
 constexpr int kMaxReads = 30;
 
@@ -75,19 +73,19 @@ void TaskTracer::run(const std::stop_token& stop) {
   }
 }
 
-std::optional<TaskId> TaskTracer::next_task() {
+std::optional<task::TaskId> TaskTracer::next_task() {
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [this] { return closes_at_ || !ended_.empty(); });
   if (closes_at_ && (ended_.empty() || std::chrono::steady_clock::now() >= *closes_at_)) {
     untraced_.add(ended_.size(), "the program stops");
     return std::nullopt;
   }
-  const TaskId id = ended_.front();
+  const task::TaskId id = ended_.front();
   ended_.pop_front();
   return id;
 }
 
-base::Status TaskTracer::trace(const TaskId& id) {
+base::Status TaskTracer::trace(const task::TaskId& id) {
   ZKP_TRY(const auto task, tasks_.find(id));
   // After a restore or a switch-over of the database, the task may be unfinished again.
   if (!is_terminal(task.status) || !is_sampled(task, settings_->sampler)) return {};

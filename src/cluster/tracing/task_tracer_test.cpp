@@ -14,8 +14,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using task::TaskId;
-using testing::ElementsAre;
-using testing::HasSubstr;
 
 class Tracer : public testing::Test {
  protected:
@@ -70,7 +68,7 @@ TEST_F(Tracer, ExportsTheSampledTasksThatEnd) {
   submit();
   cancel(submit("00"));
   const std::string sampled = cancel(submit());
-  EXPECT_THAT(stop(), ElementsAre(sampled));
+  EXPECT_THAT(stop(), testing::ElementsAre(sampled));
 }
 
 TEST_F(Tracer, OutlastsAFailingStoreAndSkipsADeletedTask) {
@@ -83,15 +81,15 @@ TEST_F(Tracer, OutlastsAFailingStoreAndSkipsADeletedTask) {
   announce_unknown_task();
   const std::string second = cancel(submit());
   ASSERT_TRUE(base::eventually([&] { return calls >= 6; }));
-  EXPECT_THAT(stop(), ElementsAre(first, second));
-  EXPECT_THAT(log_.text(), HasSubstr("Tasks were not traced"));
+  EXPECT_THAT(stop(), testing::ElementsAre(first, second));
+  EXPECT_THAT(log_.text(), testing::HasSubstr("Tasks were not traced"));
 }
 
 TEST_F(Tracer, HasABoundedQueueAndEndsWhileTheStoreIsDown) {
   faulty_.cut();
   start(24h, 0ms);
   for (std::size_t i = 0; i < TaskTracer::kMaxQueuedTasks + 2; ++i) announce_unknown_task();
-  EXPECT_THAT(log_.text(), HasSubstr("they end faster than the store returns them"));
+  EXPECT_THAT(log_.text(), testing::HasSubstr("they end faster than the store returns them"));
   EXPECT_THAT(stop(), testing::IsEmpty());
 }
 

@@ -13,7 +13,6 @@
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
 #include "base/os/secret_file.h"
-#include "io/certificates/in_file.h"
 
 namespace zkp::io::certificates {
 namespace {

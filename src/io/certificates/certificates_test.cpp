@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 #include <openssl/err.h>
 
-#include "base/log/log_to_stream.h"
+#include "base/log/log.h"
 #include "io/certificates/credentials.h"
 #include "io/certificates/rejection_log.h"
 #include "io/certificates/test_certificates.h"

@@ -8,9 +8,6 @@
 namespace zkp::io::certificates {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
-
 constexpr std::string_view kScheme = "zkp://";
 constexpr std::size_t kMaxIdBytes = 64;  // RFC 5280 calls this limit ub-common-name.
 constexpr std::array kRoles{Role::coordinator, Role::gateway, Role::worker, Role::operator_};
@@ -39,8 +36,9 @@ base::Result<Role> parse_role(std::string_view name) {
   const auto* const found =
       std::ranges::find_if(kRoles, [&](Role role) { return name == name_of(role); });
   if (found != kRoles.end()) return *found;
-  return Error{ErrorCode::invalid_argument,
-               fmt::format("role: want coordinator, gateway, worker or operator, got '{}'", name)};
+  return base::Error{
+      base::ErrorCode::invalid_argument,
+      fmt::format("role: want coordinator, gateway, worker or operator, got '{}'", name)};
 }
 
 base::Status check(const Identity& identity) {
@@ -51,10 +49,11 @@ base::Status check(const Identity& identity) {
                        return is_letter_or_digit(c) || c == '.' || c == '_' || c == '-';
                      });
   if (valid) return {};
-  return Error{ErrorCode::invalid_argument,
-               fmt::format("id: want 1 to {} letters, digits, '.', '_' or '-', beginning with a "
-                           "letter, a digit or '_', got '{}'",
-                           kMaxIdBytes, identity.id)};
+  return base::Error{
+      base::ErrorCode::invalid_argument,
+      fmt::format("id: want 1 to {} letters, digits, '.', '_' or '-', beginning with a "
+                  "letter, a digit or '_', got '{}'",
+                  kMaxIdBytes, identity.id)};
 }
 
 bool allows_id(const Identity& certificate, std::string_view id) {
@@ -69,8 +68,8 @@ std::string to_uri(const Identity& identity) {
 base::Result<Identity> parse_uri(std::string_view uri) {
   const std::size_t slash = uri.find('/', std::min(kScheme.size(), uri.size()));
   if (!uri.starts_with(kScheme) || slash == std::string_view::npos) {
-    return Error{ErrorCode::invalid_argument,
-                 fmt::format("want {}ROLE/ID, got '{}'", kScheme, uri)};
+    return base::Error{base::ErrorCode::invalid_argument,
+                       fmt::format("want {}ROLE/ID, got '{}'", kScheme, uri)};
   }
   ZKP_TRY(const Role role, parse_role(uri.substr(kScheme.size(), slash - kScheme.size())));
   Identity identity{.role = role, .id = std::string(uri.substr(slash + 1))};

@@ -5,6 +5,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include <openssl/evp.h>
@@ -71,5 +72,14 @@ base::Status verify_signer(X509& certificate, const std::vector<Certificate>& tr
 // Explains a verification result of OpenSSL (X509_V_ERR_...) as the end of a sentence that begins
 // with the certificate: "has expired".
 std::string explain_verification(long result);
+
+// Puts the name of a file before the message of an error.
+template <class T>
+base::Result<T> in_file(const std::filesystem::path& file, base::Result<T> result) {
+  if (result.ok()) return result;
+  base::Error error = std::move(result).error();
+  error.message.insert(0, file.native() + ": ");
+  return error;
+}
 
 }  // namespace zkp::io::certificates

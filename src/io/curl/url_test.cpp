@@ -6,9 +6,6 @@
 namespace zkp::io::curl {
 namespace {
 
-using testing::HasSubstr;
-using testing::Not;
-
 TEST(UrlTest, HasOneSpellingOfItsOriginAndKeepsTheRest) {
   for (const auto& [text, usual] : {std::pair("HTTPS://A.Example:443", "https://a.example/"),
                                     {"http://a_b:443/", "http://a_b:443/"},
@@ -49,7 +46,7 @@ TEST(UrlTest, RefusesWhatParsersReadDifferentlyAndDoesNotQuoteIt) {
                            "http://hush/\r\nA: b"}) {
     const auto url = Url::parse(text);
     ASSERT_FALSE(url.ok()) << text;
-    EXPECT_THAT(url.error().message, Not(HasSubstr("hush")));
+    EXPECT_THAT(url.error().message, testing::Not(testing::HasSubstr("hush")));
   }
 }
 

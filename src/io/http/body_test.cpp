@@ -131,7 +131,7 @@ class BodyTest : public testing::Test {
   TestClient client() { return TestClient(server_->address()); }
 
   base::SystemRandom random_;
-  Server::Options options_;
+  HttpServerOptions options_;
   Router router_;
   std::atomic<int> calls_ = 0;
   std::chrono::milliseconds pause_{0};

@@ -13,7 +13,6 @@
 #include "base/text/strings.h"
 #include "io/http/awaiting.h"
 #include "io/http/problem.h"
-#include "io/http/write.h"
 
 namespace zkp::io::http {
 namespace {
@@ -49,7 +48,7 @@ std::string request_id_of(const Fields& fields, base::Random& random) {
 }
 
 // Returns the response to an unreadable header, or nothing if the client is gone or too slow.
-std::optional<Response> problem_of_read(error_code error, const Server::Options& options,
+std::optional<Response> problem_of_read(error_code error, const HttpServerOptions& options,
                                         const std::string& request_id) {
   if (error == wire::error::header_limit || error == wire::error::buffer_overflow) {
     return problem(

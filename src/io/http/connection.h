@@ -6,24 +6,25 @@
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
+#include "base/random.h"
 #include "io/http/budget.h"
 #include "io/http/request_body.h"
-#include "io/http/server.h"
 #include "io/http/server_certificate.h"
+#include "io/http/server_options.h"
 #include "io/http/transport.h"
 
 namespace zkp::io::http {
 
 // The state that all connections of a server share. It outlives them.
 struct ServerContext {
-  Server::Options options;
+  HttpServerOptions options;
   Router router;
   std::unique_ptr<ServerCertificate> certificate;  // If null, the server uses plain HTTP.
   base::Random& random;
   Budget memory{options.max_memory_bytes};
   Budget connections{options.max_connections};
   std::atomic<bool> stopping = false;
-  // Whether more than half of max_connections are open (see Server::Options::idle_timeout).
+  // Whether more than half of max_connections are open (see HttpServerOptions::idle_timeout).
   std::atomic<bool> is_crowded = false;
 };
 

@@ -11,7 +11,7 @@
 
 #include <boost/asio.hpp>
 
-#include "base/os/cpu_time.h"
+#include "base/os/this_thread.h"
 
 namespace zkp::io::http {
 

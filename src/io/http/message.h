@@ -37,7 +37,7 @@ struct Request {
   std::string peer;              // The IP address of the client, or of its proxy.
   base::Trace trace;             // The trace comes from the client's `traceparent`, or is new.
   bool is_cross_origin = false;  // Whether it comes from another origin that CORS allows.
-  // Server::Options::admit sets `sender` and `owner`.
+  // HttpServerOptions::admit sets `sender` and `owner`.
   std::any sender;    // The identity of the sender, for the handlers.
   std::string owner;  // Memory and the connection count towards this owner's quota (Budget).
 
@@ -63,7 +63,7 @@ class BodySource {
   //   deadline_exceeded  the client is too slow. The handler's response is not sent
   virtual Awaitable<base::Result<std::string_view>> next() = 0;
   // Reserves memory for the part of the body that the handler keeps, until the handler returns.
-  // Returns `unavailable` if all requests together would exceed Server::Options::max_memory_bytes,
+  // Returns `unavailable` if all requests together would exceed HttpServerOptions::max_memory_bytes,
   // and `too_large` if this request alone would.
   virtual base::Status keep(std::size_t bytes) = 0;
   // Releases what keep() has reserved beyond `bytes`, for a handler that is going to wait.

@@ -11,10 +11,9 @@ namespace zkp::io::http {
 namespace {
 
 using base::Error;
-using base::ErrorCode;
 
 Error malformed(std::string what) {
-  return {ErrorCode::invalid_argument, "multipart: " + std::move(what)};
+  return {base::ErrorCode::invalid_argument, "multipart: " + std::move(what)};
 }
 
 bool is_blank(char c) { return c == ' ' || c == '\t'; }
@@ -176,8 +175,8 @@ base::Result<std::optional<MultipartParser::Event>> MultipartParser::read_line()
   const std::size_t size = std::min(rest_.find('\n'), rest_.size() - 1) + 1;
   header_bytes_ += size;
   if (header_bytes_ > kMaxHeaderBytes) {
-    return Error{ErrorCode::too_large, "multipart: the header of a part has more than " +
-                                           std::to_string(kMaxHeaderBytes) + " bytes"};
+    return Error{base::ErrorCode::too_large, "multipart: the header of a part has more than " +
+                                                 std::to_string(kMaxHeaderBytes) + " bytes"};
   }
   line_ += rest_.substr(0, size);
   rest_.remove_prefix(size);
@@ -198,7 +197,7 @@ base::Result<std::optional<MultipartParser::Event>> MultipartParser::end_line() 
   if (!std::ranges::all_of(line_, is_blank))
     return malformed("expected CRLF or '--' after a boundary");
   if (++parts_ > kMaxParts) {
-    return Error{ErrorCode::too_large,
+    return Error{base::ErrorCode::too_large,
                  "multipart: there are more than " + std::to_string(kMaxParts) + " parts"};
   }
   state_ = State::header_line;

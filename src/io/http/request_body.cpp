@@ -6,7 +6,6 @@
 
 #include "base/text/strings.h"
 #include "io/http/awaiting.h"
-#include "io/http/write.h"
 
 namespace zkp::io::http {
 namespace {

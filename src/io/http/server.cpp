@@ -1,6 +1,5 @@
 #include "io/http/server.h"
 
-#include <charconv>
 #include <condition_variable>
 #include <mutex>
 #include <set>
@@ -10,6 +9,7 @@
 #include <boost/asio.hpp>
 
 #include "base/log/log.h"
+#include "base/text/host.h"
 #include "io/http/awaiting.h"
 #include "io/http/connection.h"
 
@@ -26,21 +26,11 @@ constexpr std::chrono::milliseconds kAcceptBackoff{100};
 base::Result<tcp::endpoint> resolve(asio::io_context& io, const std::string& listen) {
   const base::Error malformed{base::ErrorCode::invalid_argument,
                               "listen: expected HOST:PORT, got '" + listen + "'"};
-  const std::size_t colon = listen.rfind(':');
-  if (colon == std::string::npos || colon == 0) return malformed;
-  std::string host = listen.substr(0, colon);
-  const bool bracketed = host.front() == '[' && host.back() == ']';
-  if (!bracketed && host.find(':') != std::string::npos) return malformed;
-  if (bracketed) host = host.substr(1, host.size() - 2);
-
-  std::uint16_t port = 0;
-  const char* const end = listen.data() + listen.size();
-  const auto [stopped, fault] = std::from_chars(listen.data() + colon + 1, end, port);
-  if (fault != std::errc() || stopped != end) return malformed;
-
+  const auto parts = base::parse_host_port(listen);
+  if (!parts) return malformed;
   error_code error;
-  const auto found =
-      tcp::resolver(io).resolve(host, std::to_string(port), tcp::resolver::passive, error);
+  const auto found = tcp::resolver(io).resolve(parts->host, std::to_string(parts->port),
+                                               tcp::resolver::passive, error);
   if (error || found.empty()) return malformed;
   return found.begin()->endpoint();
 }
@@ -71,7 +61,7 @@ base::Result<tcp::endpoint> endpoint_of(int listen_socket) {
 
 class AsioServer final : public Server {
  public:
-  AsioServer(Options options, Router router, base::Random& random)
+  AsioServer(HttpServerOptions options, Router router, base::Random& random)
       : context_{.options = std::move(options), .router = std::move(router), .random = random},
         acceptor_(asio::make_strand(io_)),
         accept_timer_(acceptor_.get_executor()) {}
@@ -184,7 +174,7 @@ class AsioServer final : public Server {
 
   // This and the counting in remove_connection() share a strand, so no wake-up is missed.
   Awaitable<void> wait_for_room() {
-    const Options& options = context_.options;
+    const HttpServerOptions& options = context_.options;
     while (connection_count_ >= options.max_connections &&
            probe_connection_count_ >= options.probe_connections && !context_.stopping) {
       accept_timer_.expires_at(std::chrono::steady_clock::time_point::max());
@@ -235,7 +225,7 @@ class AsioServer final : public Server {
 
 }  // namespace
 
-base::Result<std::unique_ptr<Server>> Server::start(Options options, Router router,
+base::Result<std::unique_ptr<Server>> Server::start(HttpServerOptions options, Router router,
                                                     base::Random& random) {
   auto server = std::make_unique<AsioServer>(std::move(options), std::move(router), random);
   ZKP_CHECK(server->listen());

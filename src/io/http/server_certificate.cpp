@@ -5,7 +5,6 @@
 
 #include "base/os/file.h"
 #include "base/os/secret_file.h"
-#include "io/certificates/in_file.h"
 #include "io/certificates/x509.h"
 
 namespace zkp::io::http {

@@ -1,6 +1,7 @@
 #include <boost/asio.hpp>
 
 #include "base/assert.h"
+#include "base/text/host.h"
 #include "io/http/multipart_reader.h"
 #include "io/http/server.h"
 
@@ -39,9 +40,7 @@ asio::ip::tcp::endpoint start_server() {
       Server::start({.listen = "127.0.0.1:0", .threads = 1, .max_body_bytes = 1000},
                     std::move(router), random)
           .value();
-  const std::string address = server->address();
-  const int port = std::stoi(address.substr(address.rfind(':') + 1));
-  return {asio::ip::address_v4::loopback(), static_cast<asio::ip::port_type>(port)};
+  return {asio::ip::address_v4::loopback(), zkp::base::parse_host_port(server->address())->port};
 }
 
 std::string exchange(std::string_view sent) {

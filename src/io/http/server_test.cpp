@@ -15,9 +15,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/log/log_to_stream.h"
+#include "base/log/log.h"
 #include "base/os/system_random.h"
 #include "base/test_timeout.h"
+#include "base/text/host.h"
 #include "io/http/blocking_pool.h"
 #include "io/http/problem.h"
 #include "io/http/test_client.h"
@@ -107,8 +108,7 @@ class ServerTest : public testing::Test {
   // to close it. Otherwise the attempts could fill the kernel's queue, and slow down connect().
   void wait_until_refused() {
     asio::io_context io;
-    const std::string address = server_->address();
-    const auto port = static_cast<std::uint16_t>(std::stoi(address.substr(address.rfind(':') + 1)));
+    const std::uint16_t port = base::parse_host_port(server_->address())->port;
     for (;;) {
       tcp::socket socket(io);
       boost::system::error_code error;
@@ -120,7 +120,7 @@ class ServerTest : public testing::Test {
   }
 
   base::SystemRandom random_;
-  Server::Options options_;
+  HttpServerOptions options_;
   Router router_;
   Gate gate_;
   std::unique_ptr<Server> server_;

@@ -12,21 +12,12 @@
 namespace zkp::io::http {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
-
 // Returns "[::1]" for "[::1]:8080", in lower case, and an empty string if the text is not
 // HOST[:PORT]. A curl::Url cannot do this, because a worker's sandbox forbids loading libcurl.
 std::string host_of(std::string_view authority) {
-  const std::size_t bracket = authority.starts_with('[') ? authority.find(']') : 0;
-  if (bracket == std::string_view::npos) return {};
-  const std::size_t colon = std::min(authority.find(':', bracket), authority.size());
-  const std::string_view host = authority.substr(0, colon);
-  const std::string_view port = authority.substr(std::min(colon + 1, authority.size()));
-  const bool is_port = std::ranges::all_of(port, [](char c) { return c >= '0' && c <= '9'; });
-  const bool is_host =
-      bracket > 0 ? host.ends_with(']') : host.find_first_of("/?#@\\ ") == host.npos;
-  return is_port && is_host ? base::lower_case(host) : "";
+  const auto parts = base::parse_host_port(authority, 0);
+  if (!parts) return {};
+  return base::lower_case(authority.starts_with('[') ? "[" + parts->host + "]" : parts->host);
 }
 
 bool only_reads(std::string_view method) {
@@ -50,8 +41,8 @@ base::Result<Sites> Sites::from_urls(const std::vector<std::string>& public_urls
   for (const std::string& url : public_urls) {
     const auto origin = parse_origin(url);
     if (!origin) {
-      return Error{
-          ErrorCode::invalid_argument,
+      return base::Error{
+          base::ErrorCode::invalid_argument,
           fmt::format("public URL: expected http://HOST[:PORT] or https://HOST[:PORT], got '{}'",
                       url)};
     }
@@ -60,10 +51,11 @@ base::Result<Sites> Sites::from_urls(const std::vector<std::string>& public_urls
   }
   for (const std::string& url : cors_origins) {
     if (const auto origin = parse_origin(url); !origin || origin->origin() != url) {
-      return Error{ErrorCode::invalid_argument,
-                   fmt::format("CORS origin: expected https://HOST[:PORT] as browsers send it, in "
-                               "lower case and without the usual port, got '{}'",
-                               url)};
+      return base::Error{
+          base::ErrorCode::invalid_argument,
+          fmt::format("CORS origin: expected https://HOST[:PORT] as browsers send it, in "
+                      "lower case and without the usual port, got '{}'",
+                      url)};
     }
     sites.cors_origins_.push_back(url);
   }

@@ -17,6 +17,8 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "base/text/host.h"
+
 // A blocking HTTP client for tests, with one persistent connection. It is not thread-safe.
 namespace zkp::io::http {
 
@@ -36,11 +38,9 @@ class TestClient {
   using Headers = std::vector<std::pair<std::string, std::string>>;
 
   explicit TestClient(const std::string& address) {
-    const std::size_t colon = address.rfind(':');
-    std::string host = address.substr(0, colon);
-    if (host.front() == '[') host = host.substr(1, host.size() - 2);
+    const base::HostPort server = base::parse_host_port(address).value();
     boost::asio::ip::tcp::resolver resolver(io_);
-    boost::asio::connect(socket_, resolver.resolve(host, address.substr(colon + 1)));
+    boost::asio::connect(socket_, resolver.resolve(server.host, std::to_string(server.port)));
   }
 
   TestReply get(const std::string& target, const Headers& headers = {}) {

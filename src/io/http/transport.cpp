@@ -1,6 +1,6 @@
 #include "io/http/transport.h"
 
-#include <array>
+#include <boost/asio/write.hpp>
 
 #include "base/secret.h"
 #include "io/http/awaiting.h"
@@ -29,6 +29,14 @@ Awaitable<std::size_t> Transport::discard() {
   const auto [error, size] = co_await tcp_.async_read_some(boost::asio::buffer(scratch), kNoThrow);
   base::wipe(scratch.data(), scratch.size());
   co_return size;
+}
+
+Awaitable<boost::system::error_code> write(Transport& stream,
+                                           std::array<std::string_view, 3> texts) {
+  std::array<boost::asio::const_buffer, 3> buffers;
+  for (std::size_t i = 0; i < texts.size(); ++i) buffers[i] = {texts[i].data(), texts[i].size()};
+  const auto [error, size] = co_await boost::asio::async_write(stream, buffers, kNoThrow);
+  co_return error;
 }
 
 }  // namespace zkp::io::http

@@ -1,7 +1,9 @@
 #pragma once
 
+#include <array>
 #include <chrono>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include <boost/asio/ip/tcp.hpp>
@@ -50,5 +52,10 @@ class Transport {
   std::optional<boost::asio::ssl::stream<boost::beast::tcp_stream&>> tls_;
   bool ended_ = false;
 };
+
+// Writes the texts one after another. Everything that the server sends goes through this function:
+// Asio compiles its code again for each type of buffer, which takes the compiler seconds.
+Awaitable<boost::system::error_code> write(Transport& stream,
+                                           std::array<std::string_view, 3> texts);
 
 }  // namespace zkp::io::http

@@ -12,12 +12,10 @@
 #include "io/certificates/x509.h"
 #include "io/curl/client.h"
 #include "io/curl/url.h"
-#include "io/http_client/guarded_copy.h"
 
 namespace zkp::io {
 namespace {
 
-using base::Error;
 using base::ErrorCode;
 
 constexpr std::size_t kMaxAnswerBytes = 256 << 20;
@@ -58,7 +56,7 @@ bool may_use_proxy(const HttpServer& server) {
          std::ranges::any_of(names, [](const char* name) { return std::getenv(name) != nullptr; });
 }
 
-Error error_of(const curl::TransferError& failure, const HttpServer& server) {
+base::Error error_of(const curl::TransferError& failure, const HttpServer& server) {
   if (failure.kind == curl::TransferError::Kind::bad_certificate) {
     return {ErrorCode::permission_denied,
             fmt::format("the certificate of {} is not accepted: {}. {}", server.url,
@@ -110,10 +108,11 @@ base::Result<HttpServer> HttpServer::parse(const std::string& text) {
   if (!url.ok() && url.error().code == ErrorCode::not_found) return url.error();
   if (!url.ok() || !url->query.empty()) {
     const bool may_be_secret = text.find_first_of("@?") != std::string::npos;
-    return Error{ErrorCode::invalid_argument,
-                 fmt::format("want the API's address as http://HOST[:PORT] or https://HOST[:PORT], "
-                             "perhaps with a path, got {}",
-                             may_be_secret ? "one with a user or a query" : "'" + text + "'")};
+    return base::Error{
+        ErrorCode::invalid_argument,
+        fmt::format("want the API's address as http://HOST[:PORT] or https://HOST[:PORT], "
+                    "perhaps with a path, got {}",
+                    may_be_secret ? "one with a user or a query" : "'" + text + "'")};
   }
   HttpServer server{
       .url = url->url(), .https = url->https, .is_this_machine = base::is_loopback_host(url->host)};

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "base/os/test_files.h"
+#include "base/text/rfc3339.h"
 #include "io/s3/test_server.h"
 
 namespace zkp::io::s3::provider_test {
@@ -14,7 +15,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using testing::AllOf;
-using testing::EndsWith;
 using testing::HasSubstr;
 using testing::Not;
 using testing::StartsWith;
@@ -80,7 +80,7 @@ TEST(ProviderVariablesTest, PlainHttpReachesOnlyAnAgentOfThisMachine) {
   }
   EXPECT_THAT(url_of({{kRelative, "@other.example/"}}), HasSubstr("begins with '/'"));
   EXPECT_THAT(url_of({{kFull, "http://localhost"}, {"AWS_CONTAINER_AUTHORIZATION_TOKEN", "a\nb"}}),
-              EndsWith("want one line"));
+              testing::EndsWith("want one line"));
 }
 
 std::string sts_answer(const std::string& expiration) {
@@ -167,9 +167,9 @@ TEST_F(ProviderTest, TheStsGetsThePresentTokenInAForm) {
     EXPECT_EQ(fetch(provider)->credentials.key_id, "id");
     EXPECT_THAT(server_.requests().back(),
                 AllOf(StartsWith("POST / "), HasSubstr("application/x-www-form-urlencoded"),
-                      EndsWith("\r\nAction=AssumeRoleWithWebIdentity&RoleArn=arn%3Aa%2Fb&"
-                               "RoleSessionName=me&Version=2011-06-15&WebIdentityToken=" +
-                               token + "%2B")));
+                      testing::EndsWith("\r\nAction=AssumeRoleWithWebIdentity&RoleArn=arn%3Aa%2Fb&"
+                                        "RoleSessionName=me&Version=2011-06-15&WebIdentityToken=" +
+                                        token + "%2B")));
   }
   EXPECT_FALSE(fetch(sts()).ok());
   EXPECT_THAT(server_.requests().back(), Not(HasSubstr("RoleArn")));
@@ -192,7 +192,7 @@ TEST_F(ProviderTest, TheContainerProviderGetsTheFileRatherThanTheVariable) {
 
 TEST_F(ProviderTest, ABadTokenFileCausesNoRequest) {
   EXPECT_THAT(fetch(sts()).error().message,
-              AllOf(EndsWith("does not exist"), Not(HasSubstr(file_))));
+              AllOf(testing::EndsWith("does not exist"), Not(HasSubstr(file_))));
   for (const auto& [token, cause] : Values{{"\n", "is empty"},
                                            {"a\r\nHost: b", "one line"},
                                            {std::string(70'000, 'a'), "64 KiB"}}) {

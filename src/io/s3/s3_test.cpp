@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/text/rfc3339.h"
 #include "io/s3/bucket.h"
 #include "io/s3/object_writer.h"
 #include "io/s3/test_server.h"
@@ -13,7 +14,6 @@ namespace {
 using namespace std::chrono_literals;
 using testing::EndsWith;
 using testing::HasSubstr;
-using testing::Not;
 using testing::StartsWith;
 
 AccessKey example_credentials(std::string_view token = "") {
@@ -119,7 +119,7 @@ TEST(RefusalTest, NamesTheCause) {
             "access is denied (status 403, AccessDenied)");
   EXPECT_FALSE(refusal(404, "<Code>NoSuchBucket</Code>").is_transient);
   EXPECT_TRUE(refusal(200, "<Code>InternalError</Code>").is_transient);
-  EXPECT_THAT(refusal(500, "<Code>two\nlines</Code>").cause, Not(HasSubstr("lines")));
+  EXPECT_THAT(refusal(500, "<Code>two\nlines</Code>").cause, testing::Not(HasSubstr("lines")));
   EXPECT_FALSE(find_refusal({.status = 200, .body = "<ListBucketResult/>"}, {}));
 }
 

@@ -14,7 +14,7 @@
 #include "cluster/input_seal/input_seal.h"
 #include "cluster/settings/key_file.h"
 #include "io/certificates/authority.h"
-#include "io/certificates/in_file.h"
+#include "io/certificates/x509.h"
 
 namespace zkp::apps {
 namespace {

@@ -17,10 +17,10 @@
 #include "cli/output/voice.h"
 #include "cluster/client/uploads.h"
 #include "cluster/client/views/views.h"
-#include "statement/network_timing.h"
 #include "statement/proof_systems.h"
 #include "statement/references.h"
 #include "statement/statement.h"
+#include "statement/timing.h"
 
 namespace zkp::apps {
 namespace {

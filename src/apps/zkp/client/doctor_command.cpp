@@ -4,8 +4,7 @@
 
 #include "apps/zkp/shared/commands.h"
 #include "cli/program/machine.h"
-#include "cluster/client/doctor/machine_checks.h"
-#include "cluster/client/doctor/network_checks.h"
+#include "cluster/client/doctor/checks.h"
 
 namespace zkp::apps {
 namespace {

@@ -15,8 +15,6 @@
 namespace zkp::apps {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
 using std::filesystem::path;
 
 struct EntryOptions {
@@ -40,8 +38,8 @@ base::Result<base::HpkePublicKey> read_inputs_key(const path& folder) {
 base::Status print_entry(const EntryOptions& options, const cli::Environment& /*environment*/) {
   if (options.data_dir.empty() == options.certificates.empty() || options.name.empty() ||
       options.url.empty()) {
-    return Error{ErrorCode::invalid_argument,
-                 "want --name, --url, and either --data-dir or --certificates"};
+    return base::Error{base::ErrorCode::invalid_argument,
+                       "want --name, --url, and either --data-dir or --certificates"};
   }
   const path folder = options.data_dir.empty() ? options.certificates : options.data_dir;
   ZKP_TRY(const base::HpkePublicKey key, read_inputs_key(folder));
@@ -95,8 +93,8 @@ base::Status check_operators(const CanaryArguments& options, const cli::Environm
     if (canaries[i].is_right) ++right;
   }
   if (right == canaries.size()) return {};
-  return Error{ErrorCode::failed_precondition,
-               fmt::format("{} of {} operators answered right", right, canaries.size())};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     fmt::format("{} of {} operators answered right", right, canaries.size())};
 }
 
 void declare_check(CLI::App& command, CanaryArguments& options) {

@@ -14,8 +14,6 @@
 namespace zkp::apps {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
 using cluster::Receipt;
 using nlohmann::json;
 
@@ -60,9 +58,9 @@ base::Status compare(const Receipt& receipt, const char* member, const std::stri
     fmt::print("OK: {} is what the worker signed\n", path);
     return {};
   }
-  return Error{ErrorCode::failed_precondition,
-               fmt::format("{}: the receipt is not for this file{}", path,
-                           value.ok() ? "" : ": " + value.error().message)};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     fmt::format("{}: the receipt is not for this file{}", path,
+                                 value.ok() ? "" : ": " + value.error().message)};
 }
 
 // Computes the right answer to the share, and compares it with the signed one.
@@ -71,8 +69,8 @@ base::Status check_answer(const Receipt& receipt, const ReceiptArguments& argume
   ZKP_TRY(const std::string share, base::read_file(arguments.share, std::uint64_t{4} << 30));
   const base::ByteView bytes = base::as_bytes(share);
   if (receipt.result.value("share", json()) != base::digest_name(base::sha256(bytes))) {
-    return Error{ErrorCode::failed_precondition,
-                 fmt::format("{}: the receipt is not for this share", arguments.share)};
+    return base::Error{base::ErrorCode::failed_precondition,
+                       fmt::format("{}: the receipt is not for this share", arguments.share)};
   }
   ZKP_TRY(const cluster::client::KnownKey key,
           cluster::client::KnownKey::open(arguments.zkey, receipt.key));
@@ -82,8 +80,8 @@ base::Status check_answer(const Receipt& receipt, const ReceiptArguments& argume
     fmt::print("OK: the worker's answer to this share is right\n");
     return {};
   }
-  return Error{
-      ErrorCode::failed_precondition,
+  return base::Error{
+      base::ErrorCode::failed_precondition,
       fmt::format("the worker {} has signed a wrong answer to this share", receipt.worker)};
 }
 

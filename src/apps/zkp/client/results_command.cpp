@@ -13,7 +13,7 @@
 #include "cli/output/report.h"
 #include "cli/output/table.h"
 #include "cli/output_files/output_files.h"
-#include "cluster/client/labels.h"
+#include "cluster/client/task_request.h"
 #include "cluster/client/views/views.h"
 
 namespace zkp::apps {

@@ -4,7 +4,7 @@
 #include "apps/zkp/client/network_names.h"
 #include "apps/zkp/shared/commands.h"
 #include "cluster/client/api_client.h"
-#include "cluster/client/labels.h"
+#include "cluster/client/task_request.h"
 #include "cluster/client/views/views.h"
 
 namespace zkp::apps {

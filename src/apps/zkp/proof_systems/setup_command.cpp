@@ -12,8 +12,6 @@
 namespace zkp::apps {
 namespace {
 
-using prover::circom::R1csHeader;
-
 struct SetupArguments {
   std::string system, r1cs = "circuit.r1cs", ptau = "powersoftau.ptau", zkey;
   std::uint64_t memory_mb = 0;
@@ -41,7 +39,7 @@ bool is_path_of_new_key(const std::string& path) {
   return !found.ok() || *found == Kind::zkey || *found == Kind::empty || *found == Kind::unknown;
 }
 
-std::string sizes_text(const std::string& zkey, const R1csHeader& r1cs) {
+std::string sizes_text(const std::string& zkey, const prover::circom::R1csHeader& r1cs) {
   return fmt::format("{}: {} constraints, {} wires, {} public signals", zkey, r1cs.constraint_count,
                      r1cs.wire_count, r1cs.public_count());
 }
@@ -107,7 +105,7 @@ cli::Entries universal_setup_entries(const std::string& system, const tools::Set
     return {"Reading r1cs", fmt::format("Plonk constraints: {}", result.gate_count),
             "Setup Finished"};
   }
-  const R1csHeader& header = r1cs.header;
+  const prover::circom::R1csHeader& header = r1cs.header;
   const std::size_t additions = result.gate_count - header.constraint_count - header.public_count();
   return {"FFLONK SETUP STARTED",
           "----------------------------",

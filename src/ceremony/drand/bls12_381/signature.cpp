@@ -4,7 +4,7 @@
 #include "base/hex.h"
 #include "ceremony/drand/drand.h"
 #include "prover/math/field/square_root.h"
-#include "prover/math/pairing/same_ratio.h"
+#include "prover/math/pairing/pairing.h"
 #include "prover/systems/groth16/formats/foreign_points.h"
 
 namespace zkp::ceremony::drand {
@@ -13,8 +13,6 @@ namespace math = prover::math;
 namespace {
 
 using math::Fq;
-using math::G1Affine;
-using math::G2Affine;
 
 constexpr std::string_view kDomain = "BLS_SIG_BLS12381G1_XMD:SHA-256_SSWU_RO_NUL_";
 constexpr std::string_view kPublicKey =
@@ -89,7 +87,7 @@ struct IsogenousCurve {
   }
 
   // Vélu's formulas take the place of the RFC's tables of coefficients.
-  [[nodiscard]] G1Affine isogeny(const Point& p) const {
+  [[nodiscard]] math::G1Affine isogeny(const Point& p) const {
     Point image = p, multiple = kernel;
     for (int i = 1; i <= 10; ++i) {
       const Point shifted = sum(p, multiple);
@@ -101,7 +99,7 @@ struct IsogenousCurve {
   }
 };
 
-G1Affine hash_to_g1(base::ByteView message) {
+math::G1Affine hash_to_g1(base::ByteView message) {
   constexpr std::array<std::uint64_t, 1> kEffectiveCofactor = {0xd201000000010001};
   const IsogenousCurve curve;
   auto sum = math::G1::infinity();
@@ -121,11 +119,11 @@ base::Result<Point> decompress(base::ByteView bytes) {
 
 bool is_signature_of(std::uint64_t round, base::ByteView signature) {
   if (signature.size() != Fq::kBytes) return false;
-  const auto point = decompress<G1Affine>(signature);
+  const auto point = decompress<math::G1Affine>(signature);
   if (!point.ok()) return false;
   std::array<std::uint8_t, 8> number{};
   base::store_le(number.data(), __builtin_bswap64(round));
-  const G2Affine key = decompress<G2Affine>(base::from_hex(kPublicKey).value()).value();
+  const math::G2Affine key = decompress<math::G2Affine>(base::from_hex(kPublicKey).value()).value();
   return math::same_ratio({hash_to_g1(base::sha256(number)), *point}, {math::g2_generator(), key});
 }
 

@@ -4,8 +4,7 @@
 #include "base/os/system_random.h"
 #include "base/version/version.h"
 #include "cli/output/table.h"
-#include "cluster/client/doctor/machine_checks.h"
-#include "cluster/client/doctor/network_checks.h"
+#include "cluster/client/doctor/checks.h"
 #include "io/http/server.h"
 
 namespace zkp::cluster::client {

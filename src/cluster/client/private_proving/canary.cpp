@@ -9,8 +9,6 @@
 
 namespace zkp::cluster::client {
 
-using base::SecretBytes;
-
 base::Result<KnownKey> KnownKey::open(const std::string& path, const std::string& digest) {
   ZKP_TRY(auto file, files::UserFile::open(path, files::Kind::zkey));
   const prover::systems::ProofSystem& system = prover::engine::system_of_key(file.bytes());
@@ -24,15 +22,16 @@ base::Result<KnownKey> KnownKey::open(const std::string& path, const std::string
   return KnownKey{std::move(file), std::move(key), *client};
 }
 
-base::Result<SecretBytes> right_answer(const KnownKey& key, base::ByteView share,
-                                       const prover::math::Kernels& kernels, base::Random& random) {
+base::Result<base::SecretBytes> right_answer(const KnownKey& key, base::ByteView share,
+                                             const prover::math::Kernels& kernels,
+                                             base::Random& random) {
   return key.key->prove_share(share, {.kernels = kernels, .random = random});
 }
 
 base::Result<std::vector<Canary>> send_canaries(const Operators& operators, const KnownKey& key,
                                                 const prover::math::Kernels& kernels,
                                                 const AskOptions& options) {
-  std::vector<SecretBytes> shares;
+  std::vector<base::SecretBytes> shares;
   std::vector<std::future<base::Result<OperatorAnswer>>> asked;
   for (std::size_t i = 0; i < operators.operators.size(); ++i) {
     shares.push_back(key.client.random_share(key.key->wire_count(), options.random));
@@ -48,7 +47,7 @@ base::Result<std::vector<Canary>> send_canaries(const Operators& operators, cons
     auto answer = asked[i].get();  // The share is in use until this returns.
     Canary canary{std::move(shares[i]), std::move(answer)};
     if (canary.answer.ok()) {
-      ZKP_TRY(const SecretBytes right,
+      ZKP_TRY(const base::SecretBytes right,
               right_answer(key, canary.share.reveal(), kernels, options.random));
       canary.is_right = std::ranges::equal(canary.answer->points.reveal(), right.reveal());
     }

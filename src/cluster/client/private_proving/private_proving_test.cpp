@@ -27,7 +27,6 @@ namespace http = io::http;
 namespace circom = prover::circom;
 namespace private_proving = prover::systems::groth16::private_proving;
 using base::SecretBytes;
-using testing::ElementsAre;
 using testing::HasSubstr;
 
 constexpr const char* kTask = "0190b0a0-0000-7000-8000-000000000001";
@@ -244,11 +243,11 @@ TEST_F(PrivateProvingTest, CanariesFindTheOperatorThatAnswersWrongly) {
   const auto verdicts = [](const std::vector<Canary>& canaries) {
     return std::array{canaries[0].is_right, canaries[1].is_right, canaries[2].is_right};
   };
-  EXPECT_THAT(verdicts(send()), ElementsAre(true, true, true));
+  EXPECT_THAT(verdicts(send()), testing::ElementsAre(true, true, true));
 
   bob_.behaviour = Behaviour::wrong_answer;
   const auto canaries = send();
-  EXPECT_THAT(verdicts(canaries), ElementsAre(true, false, true));
+  EXPECT_THAT(verdicts(canaries), testing::ElementsAre(true, false, true));
   // Anybody can check the evidence, which is the share and what bob has signed.
   const auto& receipt = canaries[1].answer->receipt;
   ASSERT_TRUE(receipt.ok()) << receipt.error().message;
@@ -263,7 +262,7 @@ TEST_F(PrivateProvingTest, CanariesFindTheOperatorThatAnswersWrongly) {
   EXPECT_THAT(send()[1].answer->receipt.error().message, HasSubstr("for another share or answer"));
   bob_.behaviour = Behaviour::fails;
   const auto failed = send();
-  EXPECT_THAT(verdicts(failed), ElementsAre(true, false, true));
+  EXPECT_THAT(verdicts(failed), testing::ElementsAre(true, false, true));
   EXPECT_FALSE(failed[1].answer.ok());
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include <fmt/format.h>
 
@@ -38,32 +37,17 @@ base::Status check_member(const Member& member) {
   ZKP_CHECK(check_field("Raft address", member.raft_address, kMaxAddressBytes));
   ZKP_CHECK(check_field("address for workers", member.worker_address, kMaxAddressBytes));
   ZKP_CHECK(check_field("HTTP address", member.http_address, kMaxAddressBytes));
-  ZKP_CHECK(parse_host_port(member.raft_address));
+  ZKP_CHECK(parse_raft_address(member.raft_address));
   return {};
 }
 
 }  // namespace
 
-base::Result<HostPort> parse_host_port(std::string_view text) {
-  const auto wrong = [&] {
-    return Error{ErrorCode::invalid_argument,
-                 fmt::format("address '{}': want host:port or [IPv6 address]:port", text)};
-  };
-  const std::size_t colon = text.rfind(':');
-  if (colon == std::string_view::npos || text.size() > kMaxAddressBytes) return wrong();
-  std::string_view host = text.substr(0, colon);
-  const std::string_view port = text.substr(colon + 1);
-  if (host.size() > 2 && host.front() == '[' && host.back() == ']') {
-    host = host.substr(1, host.size() - 2);
-  } else if (host.find(':') != std::string_view::npos) {
-    return wrong();
-  }
-  if (host.empty() || host.find_first_of("[]") != std::string_view::npos) return wrong();
-  unsigned number = 0;
-  const auto [end, error] = std::from_chars(port.data(), port.data() + port.size(), number);
-  if (error != std::errc{} || end != port.data() + port.size()) return wrong();
-  if (number == 0 || number > 65535) return wrong();
-  return HostPort{std::string(host), std::to_string(number)};
+base::Result<base::HostPort> parse_raft_address(std::string_view text) {
+  const auto place = base::parse_host_port(text);
+  if (place && place->port != 0 && text.size() <= kMaxAddressBytes) return *place;
+  return Error{ErrorCode::invalid_argument,
+               fmt::format("address '{}': want host:port or [IPv6 address]:port", text)};
 }
 
 base::Result<std::string> encode_address(const Member& member) {

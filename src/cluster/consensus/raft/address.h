@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/result.h"
+#include "base/text/host.h"
 #include "cluster/consensus/consensus.h"
 
 // Parses and encodes the addresses of coordinators.
@@ -13,12 +14,8 @@ namespace zkp::cluster::consensus::raft {
 constexpr std::size_t kMaxIdBytes = 64;
 constexpr std::size_t kMaxAddressBytes = 300;  // The maximum size of one host:port.
 
-struct HostPort {
-  std::string host;  // An IPv6 address has no brackets here.
-  std::string port;  // A decimal number from 1 to 65535.
-};
-// Parses name:port, 192.0.2.1:port or [2001:db8::1]:port.
-base::Result<HostPort> parse_host_port(std::string_view text);
+// Parses the address of a coordinator, whose port must not be 0.
+base::Result<base::HostPort> parse_raft_address(std::string_view text);
 
 // Encodes a member as "1 id raft worker http", without `voter`. Raft's configuration is the only
 // list of members and stores one address string for each, so that string must hold the id and all

@@ -9,7 +9,6 @@ namespace zkp::cluster::consensus::raft {
 namespace {
 
 using base::Error;
-using base::ErrorCode;
 
 template <class Handle>
 Handle* allocate_handle() {
@@ -25,7 +24,7 @@ Stream open_pipe(uv_loop_t& loop, uv_file file) {
   return Stream(reinterpret_cast<uv_stream_t*>(pipe));
 }
 
-Error connection_lost(int status) { return {ErrorCode::unavailable, uv_strerror(status)}; }
+Error connection_lost(int status) { return {base::ErrorCode::unavailable, uv_strerror(status)}; }
 
 }  // namespace
 
@@ -45,7 +44,7 @@ base::Result<StreamPair> make_stream_pair(uv_loop_t& loop) {
   const int failure =
       uv_socketpair(SOCK_STREAM, 0, ends.data(), UV_NONBLOCK_PIPE, UV_NONBLOCK_PIPE);
   if (failure != 0) {
-    return Error{ErrorCode::resource_exhausted,
+    return Error{base::ErrorCode::resource_exhausted,
                  fmt::format("cannot make a socket pair: {}", uv_strerror(failure))};
   }
   return StreamPair{.first = open_pipe(loop, ends[0]), .second = open_pipe(loop, ends[1])};

@@ -2,14 +2,12 @@
 
 #include "base/crypto/sha256.h"
 #include "cluster/consensus/raft/address.h"
-#include "cluster/consensus/raft/hello.h"
+#include "cluster/consensus/raft/handshake.h"
 #include "cluster/consensus/raft/raft.h"
 #include "cluster/consensus/raft/records.h"
 
 namespace zkp::cluster::consensus::raft {
 namespace {
-
-using base::ErrorCode;
 
 const Member kMember{.id = "coordinator-1",
                      .raft_address = "[2001:db8::1]:7000",
@@ -37,7 +35,7 @@ TEST(Address, RejectsInvalidMembers) {
   }
   Member member = kMember;
   member.id = std::string(kMaxIdBytes + 1, 'i');
-  EXPECT_EQ(encode_address(member).error().code, ErrorCode::invalid_argument);
+  EXPECT_EQ(encode_address(member).error().code, base::ErrorCode::invalid_argument);
   member.id = "with space";
   EXPECT_FALSE(encode_address(member).ok());
   member = kMember;
@@ -45,18 +43,10 @@ TEST(Address, RejectsInvalidMembers) {
   EXPECT_FALSE(encode_address(member).ok());
 }
 
-TEST(Address, TakesHostsOfEveryKind) {
-  const auto host_of = [](std::string_view text) {
-    const auto place = parse_host_port(text);
-    return place.ok() ? place->host + "|" + place->port : "none";
-  };
-  EXPECT_EQ(host_of("127.0.0.1:7000"), "127.0.0.1|7000");
-  EXPECT_EQ(host_of("raft.example:1"), "raft.example|1");
-  EXPECT_EQ(host_of("[::1]:65535"), "::1|65535");
-  for (const char* text :
-       {"::1:7000", "[::1]", "[]:1", "a:", "a:1x", "a:-1", "a", "[a:1", "a]:1"}) {
-    EXPECT_EQ(host_of(text), "none") << text;
-  }
+TEST(Address, NeedsAPortThatOthersCanReach) {
+  EXPECT_TRUE(parse_raft_address("[::1]:1").ok());
+  EXPECT_FALSE(parse_raft_address("[::1]:0").ok());
+  EXPECT_FALSE(parse_raft_address("[::1]").ok());
 }
 
 TEST(Address, NumbersAreFixed) {
@@ -110,7 +100,7 @@ TEST(Records, AnUnknownCommandIsReported) {
   // An empty snapshot is also a command without content.
   const auto command = decode_command(encode_snapshot({}));
   ASSERT_FALSE(command.ok());
-  EXPECT_EQ(command.error().code, ErrorCode::failed_precondition);
+  EXPECT_EQ(command.error().code, base::ErrorCode::failed_precondition);
 }
 
 TEST(Records, ANewerFormatIsReported) {
@@ -147,10 +137,10 @@ TEST(Hello, RefusesSizesBeforeReadingThem) {
 }
 
 TEST(Options, AreValidated) {
-  Raft::Options good;
+  RaftOptions good;
   good.self = kMember;
   good.data_dir = "unused";
-  std::vector<Raft::Options> wrong(9, good);
+  std::vector<RaftOptions> wrong(9, good);
   wrong[0].self.id = "";
   wrong[1].cluster_id = "two words";
   wrong[2].data_dir = "";
@@ -164,7 +154,7 @@ TEST(Options, AreValidated) {
     Raft raft(wrong[i]);
     const base::Status status = raft.start([](const State&) {});
     ASSERT_FALSE(status.ok()) << i;
-    EXPECT_EQ(status.error().code, ErrorCode::invalid_argument) << i;
+    EXPECT_EQ(status.error().code, base::ErrorCode::invalid_argument) << i;
   }
 }
 

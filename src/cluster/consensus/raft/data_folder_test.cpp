@@ -164,7 +164,7 @@ TEST(DataFolder, ServesOneProcessAtATime) {
   TestCluster cluster(1);
   cluster.start_all();
   cluster.leader();
-  Raft::Options options = cluster.options(1);
+  RaftOptions options = cluster.options(1);
   options.self.raft_address = free_address();
   options.bootstrap_members.clear();
   Raft second(options);

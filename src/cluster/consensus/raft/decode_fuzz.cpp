@@ -2,7 +2,7 @@
 
 #include "base/bytes.h"
 #include "cluster/consensus/raft/address.h"
-#include "cluster/consensus/raft/hello.h"
+#include "cluster/consensus/raft/handshake.h"
 #include "cluster/consensus/raft/records.h"
 
 // Fuzzes the decoder that the first byte selects. What it accepts must survive a round trip.

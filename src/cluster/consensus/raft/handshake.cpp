@@ -7,12 +7,17 @@
 
 #include "base/log/log.h"
 #include "cluster/consensus/raft/address.h"
+#include "cluster/protocol_version/protocol_version.h"
+#include "zkp/v1/cluster.pb.h"
 
 namespace zkp::cluster::consensus::raft {
 namespace {
 
 using base::Error;
 using base::ErrorCode;
+
+constexpr std::string_view kMagic = "zkpR";
+constexpr std::uint8_t kTlsHandshake = 22;  // A TLS client sends this byte first.
 
 // Disconnects a peer that acknowledges nothing for this long. After an outage of the network, a new
 // connection works at once, while TCP may wait long before it retransmits.
@@ -37,11 +42,57 @@ std::string ip_of_peer(const uv_tcp_t* socket) {
   return text;
 }
 
-Error unreachable(int status) { return {ErrorCode::unavailable, uv_strerror(status)}; }
+base::Error unreachable(int status) { return {ErrorCode::unavailable, uv_strerror(status)}; }
 
 uv_tcp_t* tcp(const Stream& socket) { return reinterpret_cast<uv_tcp_t*>(socket.get()); }
 
 }  // namespace
+
+base::Bytes encode_hello(const Hello& hello) {
+  auto address = encode_address(hello.sender);
+  ZKP_ASSERT(address.ok());
+  v1::ClusterHello message;
+  message.set_protocol(protocol_version());
+  message.set_cluster_id(hello.cluster_id);
+  message.set_wanted_id(hello.wanted_id);
+  message.set_address(*std::move(address));
+  const std::string payload = message.SerializeAsString();
+  ZKP_ASSERT(payload.size() <= kMaxHelloBytes);
+  base::Bytes bytes = base::to_bytes(kMagic);
+  bytes.resize(kHelloHeaderBytes);
+  base::store_le(bytes.data() + kMagic.size(), static_cast<std::uint32_t>(payload.size()));
+  bytes.insert(bytes.end(), payload.begin(), payload.end());
+  return bytes;
+}
+
+base::Result<std::size_t> decode_hello_header(base::ByteView header) {
+  ZKP_ASSERT(header.size() >= kHelloHeaderBytes);
+  if (header.front() == kTlsHandshake) {
+    return Error{ErrorCode::permission_denied,
+                 "the peer uses TLS, but this coordinator has no certificates"};
+  }
+  if (base::as_text(header.first(kMagic.size())) != kMagic) {
+    return Error{ErrorCode::invalid_argument, "hello: the peer is not a coordinator"};
+  }
+  const std::size_t size = base::load_le<std::uint32_t>(header.data() + kMagic.size());
+  if (size == 0 || size > kMaxHelloBytes) {
+    return Error{ErrorCode::too_large,
+                 fmt::format("hello: {} bytes, expected 1 to {}", size, kMaxHelloBytes)};
+  }
+  return size;
+}
+
+base::Result<Hello> decode_hello(base::ByteView payload) {
+  v1::ClusterHello message;
+  if (payload.size() > kMaxHelloBytes ||
+      !message.ParseFromArray(payload.data(), static_cast<int>(payload.size()))) {
+    return Error{ErrorCode::invalid_argument, "hello: the peer is not a coordinator"};
+  }
+  ZKP_CHECK(check_protocols({"peer", message.protocol()}, {"local coordinator"}));
+  Hello hello{.cluster_id = message.cluster_id(), .wanted_id = message.wanted_id()};
+  ZKP_TRY(hello.sender, decode_address(message.address()));
+  return hello;
+}
 
 Handshake::Handshake(const HandshakeContext& context, Side side, Done done, Gone gone)
     : context_(context), side_(side), done_(std::move(done)), gone_(std::move(gone)) {
@@ -92,17 +143,16 @@ void Handshake::fail(const base::Error& why) {
 
 void Handshake::dial(const Member& peer) {
   peer_ = peer;
-  const auto place = parse_host_port(peer.raft_address);
+  const auto place = parse_raft_address(peer.raft_address);
   if (!place) return fail(place.error());
-  const int port = std::stoi(place->port);
   sockaddr_in ipv4{};
   sockaddr_in6 ipv6{};
-  if (uv_ip4_addr(place->host.c_str(), port, &ipv4) == 0) {
+  if (uv_ip4_addr(place->host.c_str(), place->port, &ipv4) == 0) {
     add_address(reinterpret_cast<const sockaddr*>(&ipv4), sizeof ipv4);
-  } else if (uv_ip6_addr(place->host.c_str(), port, &ipv6) == 0) {
+  } else if (uv_ip6_addr(place->host.c_str(), place->port, &ipv6) == 0) {
     add_address(reinterpret_cast<const sockaddr*>(&ipv6), sizeof ipv6);
   } else {
-    return resolve(place->host.c_str(), place->port.c_str());
+    return resolve(place->host.c_str(), std::to_string(place->port).c_str());
   }
   connect_next();
 }
@@ -216,7 +266,7 @@ base::Status Handshake::check(const Hello& hello) const {
   const std::string& id = hello.sender.id;
   const std::string proven_id = channel_->peer_id();
   const auto reject = [](const std::string& why) {
-    return Error{ErrorCode::permission_denied, why};
+    return base::Error{ErrorCode::permission_denied, why};
   };
   if (hello.cluster_id != context_.cluster_id) {
     return reject(fmt::format("{} at {} belongs to another cluster, expected {}", id,

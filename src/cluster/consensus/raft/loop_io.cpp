@@ -7,7 +7,6 @@
 
 #include "base/os/system_random.h"
 #include "cluster/consensus/raft/failures.h"
-#include "cluster/consensus/raft/node.h"
 
 namespace zkp::cluster::consensus::raft {
 namespace {
@@ -15,7 +14,7 @@ namespace {
 // Closing waits this long for writes of the log. On a full disk they may never end.
 constexpr std::uint64_t kMaxWriteMs = 2000;
 
-HandshakeContext handshake_context(const Raft::Options& options, uv_loop_t& loop) {
+HandshakeContext handshake_context(const RaftOptions& options, uv_loop_t& loop) {
   return {.loop = &loop,
           .certificates = options.certificates,
           .cluster_id = options.cluster_id,
@@ -27,7 +26,7 @@ HandshakeContext handshake_context(const Raft::Options& options, uv_loop_t& loop
 
 }  // namespace
 
-LoopIo::LoopIo(const Raft::Options& options, uv_loop_t& loop)
+LoopIo::LoopIo(const RaftOptions& options, uv_loop_t& loop)
     : raft_io{}, options_(options), loop_(loop), transport_(handshake_context(options, loop)) {
   uv_prepare_init(&loop_, &prepare_);
   uv_check_init(&loop_, &check_);

@@ -6,12 +6,11 @@
 
 #include "cluster/consensus/raft/c_raft.h"
 #include "cluster/consensus/raft/data_folder.h"
-#include "cluster/consensus/raft/raft.h"
+#include "cluster/consensus/raft/node.h"
+#include "cluster/consensus/raft/options.h"
 #include "cluster/consensus/raft/transport.h"
 
 namespace zkp::cluster::consensus::raft {
-
-class Node;
 
 // The raft_io of production: the data folder, connections to the other members, the loop's clock
 // and the system's randomness. It is C-Raft's own libuv backend, with workarounds for its defects.
@@ -25,13 +24,13 @@ class Node;
 // Only the loop's thread may use it. It must outlive the node and the loop's last run.
 class LoopIo final : public raft_io {
  public:
-  LoopIo(const Raft::Options& options, uv_loop_t& loop);
+  LoopIo(const RaftOptions& options, uv_loop_t& loop);
   LoopIo(const LoopIo&) = delete;
   LoopIo& operator=(const LoopIo&) = delete;
   ~LoopIo();
 
   // Locks the data folder and binds the port. Each iteration of the loop then calls node.update().
-  base::Status open(Node& node);
+  base::Status open(RaftNode& node);
   // Closes what C-Raft has not closed. REQUIRES: the node is closed.
   void release();
 
@@ -53,11 +52,11 @@ class LoopIo final : public raft_io {
   void store_joining();
   void close_log_if_idle();
 
-  const Raft::Options& options_;
+  const RaftOptions& options_;
   uv_loop_t& loop_;
   PeerTransport transport_;
   std::optional<DataFolder> folder_;
-  Node* node_ = nullptr;
+  RaftNode* node_ = nullptr;
   uv_prepare_t prepare_{};
   uv_check_t check_{};
   raft_io original_{};        // The functions of C-Raft's implementation.

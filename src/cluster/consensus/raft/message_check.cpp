@@ -12,8 +12,6 @@ namespace zkp::cluster::consensus::raft {
 namespace {
 
 using base::ByteView;
-using base::Error;
-using base::ErrorCode;
 
 // The format is in C-Raft's uv_encoding.c. All numbers are little-endian, and have 64 bits unless
 // stated otherwise.
@@ -43,8 +41,8 @@ constexpr std::array<std::size_t, RAFT_TIMEOUT_NOW + 1> kMinHeaderBytes = [] {
   return min;
 }();
 
-Error malformed(std::string what) {
-  return {ErrorCode::invalid_argument, "Raft message: " + std::move(what)};
+base::Error malformed(std::string what) {
+  return {base::ErrorCode::invalid_argument, "Raft message: " + std::move(what)};
 }
 
 std::uint64_t number_at(ByteView bytes, std::size_t at) {

@@ -8,8 +8,6 @@
 namespace zkp::cluster::consensus::raft {
 namespace {
 
-using testing::HasSubstr;
-
 base::Bytes operator+(base::Bytes a, const base::Bytes& b) {
   a.insert(a.end(), b.begin(), b.end());
   return a;
@@ -130,7 +128,7 @@ TEST(MessageCheck, RejectsWhatWouldBeReadBeyondItsEnd) {
   for (const auto& [bytes, reason] : cases) {
     const auto passed = MessageCheck().take(bytes);
     ASSERT_FALSE(passed.ok()) << reason;
-    EXPECT_THAT(passed.error().message, HasSubstr(reason));
+    EXPECT_THAT(passed.error().message, testing::HasSubstr(reason));
   }
 }
 

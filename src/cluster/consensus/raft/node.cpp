@@ -70,7 +70,7 @@ struct RaftNode::Reply {
   raft_io_send_cb done;
 };
 
-RaftNode::RaftNode(const Raft::Options& options, raft_io& io, SharedState& shared,
+RaftNode::RaftNode(const RaftOptions& options, raft_io& io, SharedState& shared,
                    std::function<void(const State&)> on_change)
     : options_(options),
       address_(own_address(options.self)),

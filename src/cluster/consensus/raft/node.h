@@ -10,8 +10,7 @@
 #include "cluster/consensus/raft/catch_up.h"
 #include "cluster/consensus/raft/member_changes.h"
 #include "cluster/consensus/raft/membership.h"
-#include "cluster/consensus/raft/peers.h"
-#include "cluster/consensus/raft/raft.h"
+#include "cluster/consensus/raft/options.h"
 #include "cluster/consensus/raft/records.h"
 
 namespace zkp::cluster::consensus::raft {
@@ -50,7 +49,7 @@ class SharedState {
 // The code that drives `io` calls update() after each batch of its events. It is not thread-safe.
 class RaftNode {
  public:
-  RaftNode(const Raft::Options& options, raft_io& io, SharedState& shared,
+  RaftNode(const RaftOptions& options, raft_io& io, SharedState& shared,
            std::function<void(const State&)> on_change);
   RaftNode(const RaftNode&) = delete;
   RaftNode& operator=(const RaftNode&) = delete;
@@ -115,7 +114,7 @@ class RaftNode {
   [[nodiscard]] State current_state();
   [[nodiscard]] bool is_leading() const;
 
-  const Raft::Options& options_;
+  const RaftOptions& options_;
   const std::string address_;
   const Peers peers_;
   raft_io& io_;

@@ -43,7 +43,7 @@ base::Status check_list(std::string_view name, const std::vector<Member>& member
   return {};
 }
 
-base::Status check_bootstrap_members(const Raft::Options& options) {
+base::Status check_bootstrap_members(const RaftOptions& options) {
   const std::vector<Member>& members = options.bootstrap_members;
   if (members.empty()) return {};
   ZKP_CHECK(check_list("bootstrap members", members));
@@ -60,7 +60,7 @@ base::Status check_bootstrap_members(const Raft::Options& options) {
   return {};
 }
 
-base::Status check_options(const Raft::Options& options) {
+base::Status check_options(const RaftOptions& options) {
   ZKP_CHECK(raft::encode_address(options.self));
   const std::string& cluster = options.cluster_id;
   if (cluster.empty() || cluster.size() > kMaxClusterIdBytes ||
@@ -105,7 +105,7 @@ class Raft::Thread {
   using OnChange = std::function<void(const State&)>;
   using Request = std::function<void(raft::RaftNode&, Done)>;
 
-  explicit Thread(Options options)
+  explicit Thread(RaftOptions options)
       : options_(std::move(options)), shared_(first_state(options_.self.id)) {}
 
   base::Status start(OnChange on_change) {
@@ -222,7 +222,7 @@ class Raft::Thread {
     uv_close(reinterpret_cast<uv_handle_t*>(&wake_), nullptr);
   }
 
-  const Options options_;
+  const RaftOptions options_;
   raft::SharedState shared_;
   std::mutex mutex_;
   bool running_ = false;
@@ -234,7 +234,7 @@ class Raft::Thread {
   std::thread thread_;
 };
 
-Raft::Raft(Options options) : thread_(std::make_unique<Thread>(std::move(options))) {}
+Raft::Raft(RaftOptions options) : thread_(std::make_unique<Thread>(std::move(options))) {}
 
 Raft::~Raft() { stop(); }
 

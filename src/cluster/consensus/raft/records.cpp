@@ -9,9 +9,6 @@
 namespace zkp::cluster::consensus::raft {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
-
 constexpr std::size_t kHeaderBytes = 4 + 8;
 constexpr std::uint32_t kRecordFormat = 2;
 
@@ -29,7 +26,7 @@ base::Bytes encode_record(const google::protobuf::MessageLite& message) {
 
 template <class Message>
 base::Result<Message> decode_record(base::ByteView bytes) {
-  const Error damaged{ErrorCode::data_loss, "a record of the cluster's log is damaged"};
+  const base::Error damaged{base::ErrorCode::data_loss, "a record of the cluster's log is damaged"};
   if (bytes.size() < kHeaderBytes) return damaged;
   const std::size_t size = base::load_le<std::uint32_t>(bytes.data());
   if ((kHeaderBytes + size + 7) / 8 * 8 != bytes.size()) return damaged;
@@ -77,8 +74,8 @@ base::Result<Command> decode_command(base::ByteView bytes) {
     case v1::ClusterCommand::COMMAND_NOT_SET:
       break;
   }
-  return Error{ErrorCode::failed_precondition,
-               "the cluster's log has a command that this version does not support"};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     "the cluster's log has a command that this version does not support"};
 }
 
 base::Bytes encode_snapshot(const WorkerRecords& workers) {

@@ -1,9 +1,9 @@
-#include "cluster/consensus/raft/relay.h"
-
 #include <optional>
 
 #include <gtest/gtest.h>
 #include <sys/socket.h>
+
+#include "cluster/consensus/raft/transport.h"
 
 namespace zkp::cluster::consensus::raft {
 namespace {

@@ -135,7 +135,7 @@ class SimulatedIo final : public raft_io {
 };
 
 struct Simulation::Process {
-  Process(Simulation& simulation, int number, std::uint64_t its_id, Raft::Options its_options)
+  Process(Simulation& simulation, int number, std::uint64_t its_id, RaftOptions its_options)
       : id(its_id),
         options(std::move(its_options)),
         io(simulation, number),
@@ -149,7 +149,7 @@ struct Simulation::Process {
   }
 
   const std::uint64_t id;
-  const Raft::Options options;
+  const RaftOptions options;
   SimulatedIo io;
   SharedState shared;
   RaftNode node;

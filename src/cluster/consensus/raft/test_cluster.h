@@ -49,7 +49,7 @@ class TestCluster {
   ~TestCluster();
 
   // Changes to the options take effect at the next start().
-  Raft::Options& options(int node) { return nodes_.at(node).options; }
+  RaftOptions& options(int node) { return nodes_.at(node).options; }
   Raft& raft(int node) { return *nodes_.at(node).raft; }
   static std::string id_of(int node) { return "coordinator-" + std::to_string(node); }
   Member member(int node, bool voter = true);
@@ -82,7 +82,7 @@ class TestCluster {
 
  private:
   struct Node {
-    Raft::Options options;
+    RaftOptions options;
     std::unique_ptr<Raft> raft;
   };
   std::optional<int> find_leader();

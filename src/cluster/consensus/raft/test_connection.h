@@ -12,7 +12,7 @@
 #include "base/os/descriptor.h"
 #include "base/test_timeout.h"
 #include "cluster/consensus/raft/address.h"
-#include "cluster/consensus/raft/hello.h"
+#include "cluster/consensus/raft/handshake.h"
 #include "cluster/consensus/raft/test_cluster.h"
 
 namespace zkp::cluster::consensus::raft {
@@ -21,10 +21,10 @@ namespace zkp::cluster::consensus::raft {
 class RawConnection {
  public:
   explicit RawConnection(const std::string& address) : socket_(::socket(AF_INET, SOCK_STREAM, 0)) {
-    const auto place = parse_host_port(address);
+    const auto place = parse_raft_address(address);
     sockaddr_in to{};
     to.sin_family = AF_INET;
-    to.sin_port = htons(static_cast<std::uint16_t>(std::stoi(place->port)));
+    to.sin_port = htons(place->port);
     ::inet_pton(AF_INET, place->host.c_str(), &to.sin_addr);
     ZKP_ASSERT(::connect(socket_.get(), reinterpret_cast<sockaddr*>(&to), sizeof to) == 0);
   }

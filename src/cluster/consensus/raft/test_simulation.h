@@ -33,7 +33,7 @@ class Simulation {
   ~Simulation();
 
   // Changes to the options take effect at the next start().
-  Raft::Options& options(int node) { return machines_.at(node).options; }
+  RaftOptions& options(int node) { return machines_.at(node).options; }
   [[nodiscard]] State state(int node) const;
   [[nodiscard]] std::shared_ptr<const Agreement> agreement(int node) const;
   [[nodiscard]] bool runs(int node) const { return machines_.at(node).process != nullptr; }
@@ -102,7 +102,7 @@ class Simulation {
   };
   struct Process;
   struct Machine {
-    Raft::Options options;
+    RaftOptions options;
     Disk disk;
     std::unique_ptr<Process> process;
   };

@@ -6,13 +6,10 @@
 namespace zkp::cluster::consensus::raft {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
-
 // The limit on unsent output. A peer that never reads could pile up replies to KeyUpdate messages.
 constexpr std::size_t kMaxOutputBytes = 256UL * 1024;
 
-Error denied(const std::string& why) { return {ErrorCode::permission_denied, why}; }
+base::Error denied(const std::string& why) { return {base::ErrorCode::permission_denied, why}; }
 
 }  // namespace
 
@@ -47,7 +44,7 @@ base::Result<bool> TlsSession::continue_handshake() {
   return true;
 }
 
-Error TlsSession::failure() const {
+base::Error TlsSession::failure() const {
   if (SSL_get_verify_result(session_.get()) != X509_V_OK) {
     return io::certificates::peer_of(*session_).error();
   }

@@ -11,9 +11,6 @@
 namespace zkp::cluster::consensus::raft {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
-
 constexpr int kBacklog = 64;
 // At most this many clients may have an unfinished handshake.
 constexpr std::ptrdiff_t kMaxUnknownClients = 64;
@@ -23,6 +20,18 @@ bool is_unsupported(int failure) {
 }
 
 }  // namespace
+
+void Relay::on_received(Channel& from, base::ByteView bytes) {
+  if (&from == raft_.get()) {
+    peer_->send(bytes);
+  } else {
+    const auto messages = check_.take(bytes);
+    if (!messages) return end(messages.error());
+    if (messages->empty()) return;
+    raft_->send(*messages);
+  }
+  from.pause();
+}
 
 PeerTransport::PeerTransport(HandshakeContext context) : context_(std::move(context)) {
   interface_.version = 1;
@@ -42,17 +51,17 @@ PeerTransport::PeerTransport(HandshakeContext context) : context_(std::move(cont
 }
 
 base::Status PeerTransport::listen(const std::string& address) {
-  ZKP_TRY(const HostPort place, parse_host_port(address));
+  ZKP_TRY(const base::HostPort place, parse_raft_address(address));
   addrinfo hints{};
   hints.ai_family = AF_UNSPEC;
   hints.ai_socktype = SOCK_STREAM;
   hints.ai_flags = AI_PASSIVE | AI_NUMERICSERV;
   uv_getaddrinfo_t request;
   int failure = uv_getaddrinfo(context_.loop, &request, nullptr, place.host.c_str(),
-                               place.port.c_str(), &hints);
+                               std::to_string(place.port).c_str(), &hints);
   if (failure != 0) {
-    return Error{ErrorCode::unavailable,
-                 fmt::format("Raft's address {}: {}", address, uv_strerror(failure))};
+    return base::Error{base::ErrorCode::unavailable,
+                       fmt::format("Raft's address {}: {}", address, uv_strerror(failure))};
   }
   // A name may have IPv4 and IPv6 addresses, and this machine may support only one kind.
   for (const addrinfo* entry = request.addrinfo; entry != nullptr; entry = entry->ai_next) {
@@ -62,8 +71,8 @@ base::Status PeerTransport::listen(const std::string& address) {
   }
   uv_freeaddrinfo(request.addrinfo);
   if (failure == 0 || (open_listeners_ > 0 && is_unsupported(failure))) return {};
-  return Error{ErrorCode::unavailable,
-               fmt::format("Raft's address {}: {}", address, uv_strerror(failure))};
+  return base::Error{base::ErrorCode::unavailable,
+                     fmt::format("Raft's address {}: {}", address, uv_strerror(failure))};
 }
 
 int PeerTransport::listen_on(const sockaddr* address) {
@@ -119,7 +128,7 @@ uv_stream_t* PeerTransport::start_relay(std::unique_ptr<Channel> channel,
   relays_.push_back(std::make_unique<Relay>(
       std::move(channel), std::move(pair->first),
       [this, peer_id](Relay* ended, const base::Error& why) {
-        if (why.code != ErrorCode::unavailable) {
+        if (why.code != base::ErrorCode::unavailable) {
           context_.rejections->add(
               fmt::format("Raft connection with {}: {}", peer_id, why.message));
         }

@@ -12,8 +12,6 @@
 namespace zkp::cluster::consensus::raft {
 namespace {
 
-using testing::HasSubstr;
-
 class Connections : public testing::TestWithParam<Encryption> {};
 INSTANTIATE_TEST_SUITE_P(Over, Connections, testing::Values(Encryption::none, Encryption::tls),
                          [](const auto& one) { return name_of(one.param); });
@@ -131,8 +129,8 @@ TEST(Transport, RefusesAPortThatIsTaken) {
   const base::Status taken = cluster.start(2);
   ASSERT_FALSE(taken.ok());
   EXPECT_EQ(taken.error().code, base::ErrorCode::unavailable);
-  EXPECT_THAT(taken.error().message, HasSubstr(cluster.member(1).raft_address));
-  EXPECT_THAT(taken.error().message, HasSubstr("address already in use"));
+  EXPECT_THAT(taken.error().message, testing::HasSubstr(cluster.member(1).raft_address));
+  EXPECT_THAT(taken.error().message, testing::HasSubstr("address already in use"));
   cluster.options(2).listen_address = "";
   EXPECT_TRUE(cluster.start(2).ok());
   cluster.put("worker-1", kDraining);

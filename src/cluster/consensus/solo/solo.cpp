@@ -8,10 +8,9 @@ namespace zkp::cluster::consensus {
 namespace {
 
 using base::Error;
-using base::ErrorCode;
 
 Error no_cluster_error() {
-  return {ErrorCode::failed_precondition,
+  return {base::ErrorCode::failed_precondition,
           "this coordinator has no cluster: members and leadership cannot be changed"};
 }
 
@@ -98,7 +97,7 @@ void Solo::propose(Command command, Done done) {
   std::unique_lock lock(mutex_);
   if (!enqueue([done] { done({}); })) {
     lock.unlock();
-    return done(Error{ErrorCode::failed_precondition, "this coordinator is not running"});
+    return done(Error{base::ErrorCode::failed_precondition, "this coordinator is not running"});
   }
   Agreement next = *agreement_;
   apply_command(command, next.workers);

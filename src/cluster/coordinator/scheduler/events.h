@@ -27,14 +27,8 @@ using task::WorkerId;
 
 // --- from the store -------------------------------------------------------------------------
 
-// The state of a worker that the coordinators replicate. It survives a change of leader.
-struct WorkerStanding {
-  bool draining = false;     // An operator drained the worker, and it has not left yet.
-  bool quarantined = false;  // The worker sent a wrong proof or key.
-  std::string reason;        // The reason for the quarantine.
-  friend bool operator==(const WorkerStanding&, const WorkerStanding&) = default;
-};
-using WorkerRecords = std::map<WorkerId, WorkerStanding>;
+using task::WorkerRecord;
+using WorkerRecords = std::map<WorkerId, WorkerRecord>;
 
 // A task that is assigned or running, with the key and memory that its proof needs. These keep
 // their defaults if the circuit could not be read.

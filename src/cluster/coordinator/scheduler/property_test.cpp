@@ -12,7 +12,6 @@ namespace zkp::cluster::coordinator::scheduler {
 namespace {
 
 using task::FailureCode;
-using task::Status;
 
 // A world in which a few workers send arbitrary events at any time.
 class RandomScenario {
@@ -83,8 +82,8 @@ class RandomScenario {
 
   void check_nothing_in_flight() {
     for (const auto& [task, row] : world_.rows) {
-      RC_ASSERT(row.task.status != Status::assigned);
-      RC_ASSERT(row.task.status != Status::running);
+      RC_ASSERT(row.task.status != task::Status::assigned);
+      RC_ASSERT(row.task.status != task::Status::running);
     }
     RC_ASSERT(world_.scheduler().in_flight_count() == 0U);
     RC_ASSERT(world_.calls.empty());

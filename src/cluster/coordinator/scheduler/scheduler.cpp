@@ -1,7 +1,5 @@
 #include "cluster/coordinator/scheduler/scheduler.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 namespace zkp::cluster::coordinator::scheduler {

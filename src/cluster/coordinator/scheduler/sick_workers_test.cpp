@@ -10,8 +10,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using task::Status;
-using testing::HasSubstr;
-using testing::Not;
 
 constexpr auto ref = &TestWorld::ref;
 
@@ -103,7 +101,7 @@ TEST_F(SickWorkerTest, AStalledAttemptMovesAndCountsAgainstNothing) {
   EXPECT_EQ(world.sent(), "ack t1#2 w2");
   EXPECT_EQ(run(20)["w1"], 0);
   pass(2min);
-  EXPECT_THAT(world.sent(), HasSubstr("cancel t1#1 w1"));
+  EXPECT_THAT(world.sent(), testing::HasSubstr("cancel t1#1 w1"));
 }
 
 TEST_F(SickWorkerTest, AnOvertakenAttemptIsCancelledOnlyOnceItsDownloadHasAdvanced) {

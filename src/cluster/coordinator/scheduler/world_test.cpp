@@ -6,7 +6,6 @@
 namespace zkp::cluster::coordinator::scheduler {
 namespace {
 
-using task::Outcome;
 using task::Status;
 
 constexpr task::Term kTerm{1};
@@ -67,11 +66,11 @@ struct StoreModel {
   }
   Answer operator()(const ListInFlight&) const { return InFlightListed{in_flight()}; }
   Answer operator()(const Claim& e) const {
-    const Outcome outcome =
+    const task::Outcome outcome =
         task::claim(world.rows.at(e.ref.task), e.ref.attempt, e.worker, kTerm, world.now);
     return Claimed{.ref = e.ref,
-                   .result = outcome == Outcome::applied ? Claimed::Result::claimed
-                                                         : Claimed::Result::superseded};
+                   .result = outcome == task::Outcome::applied ? Claimed::Result::claimed
+                                                               : Claimed::Result::superseded};
   }
   Answer operator()(const RecordStart& e) const {
     task::start(world.rows.at(e.ref.task), e.ref.attempt, world.now);

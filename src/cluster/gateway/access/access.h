@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "cluster/gateway/access/known_keys.h"
-#include "cluster/gateway/access/token_rates.h"
+#include "cluster/gateway/access/tokens.h"
 #include "cluster/gateway/requests/caller.h"
 #include "cluster/gateway/requests/operations.h"
 #include "cluster/store/store.h"

@@ -7,13 +7,11 @@
 #include "base/json/json_text.h"
 #include "cluster/gateway/requests/body_reader.h"
 #include "cluster/gateway/requests/replies.h"
+#include "cluster/gateway/requests/request_parameters.h"
 
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
 using nlohmann::ordered_json;
 using store::ApiKey;
 
@@ -131,6 +129,21 @@ ApiKeyHandler::Reply ApiKeyHandler::revoke(const Request& request) const {
   ZKP_CHECK(store_.accounts().revoke_api_key(id, caller.author(), now));
   if (!key->revoked_at) key->revoked_at = now;
   return json_reply(200, api_key_json(*key));
+}
+
+base::Result<http::Response> show_audit_log(const http::Request& request,
+                                            store::AccountStore& store) {
+  ZKP_TRY(const std::size_t limit, limit_of(request));
+  ZKP_TRY(const std::int64_t before, store::parse_audit_cursor(cursor_of(request)));
+  ZKP_TRY(auto entries, store.audit_log({project_of(request), before, limit + 1}));
+  nlohmann::ordered_json body{{"entries", nlohmann::ordered_json::array()}};
+  if (store::end_page(entries, limit)) body["next_cursor"] = std::to_string(entries.back().id);
+  for (const store::AuditEntry& entry : entries) {
+    body["entries"].push_back({{"at", base::to_rfc3339(entry.at)},
+                               {"author", entry.author.name},
+                               {"change", entry.change}});
+  }
+  return json_reply(200, body);
 }
 
 }  // namespace zkp::cluster::gateway

@@ -4,6 +4,7 @@
 
 #include "base/random.h"
 #include "cluster/gateway/requests/caller.h"
+#include "cluster/store/store.h"
 #include "io/http/message.h"
 
 namespace zkp::cluster::gateway {
@@ -37,5 +38,9 @@ class ApiKeyHandler {
   const base::Clock& clock_;
   base::Random& random_;
 };
+
+// Serves GET /api/v1/audit-log, the changes to the keys and circuits of a project. Blocks.
+base::Result<io::http::Response> show_audit_log(const io::http::Request& request,
+                                                store::AccountStore& store);
 
 }  // namespace zkp::cluster::gateway

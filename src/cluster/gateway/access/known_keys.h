@@ -7,7 +7,7 @@
 #include <string>
 #include <thread>
 
-#include "cluster/gateway/requests/rate_limit.h"
+#include "cluster/gateway/requests/limiters.h"
 #include "cluster/store/store.h"
 #include "io/http/message.h"
 

@@ -13,10 +13,6 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
-
 constexpr std::int64_t kDefaultSeconds = 600, kMaxSeconds = 3600;  // The lifetime of a token.
 constexpr std::int64_t kDefaultRate = 5, kMaxRate = 1000;          // A token's requests per second.
 constexpr std::int64_t kDefaultRequestKib = 256, kMaxRequestKib = 1 << 20;

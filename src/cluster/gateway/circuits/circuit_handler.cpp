@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "cluster/gateway/circuits/circuit_json.h"
-#include "cluster/gateway/circuits/input_schema.h"
 #include "cluster/gateway/requests/caller.h"
 #include "cluster/gateway/requests/replies.h"
 #include "cluster/gateway/requests/request_parameters.h"
@@ -12,7 +11,6 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
 using nlohmann::ordered_json;
 using store::Circuit;
 
@@ -146,11 +144,11 @@ CircuitHandler::Reply CircuitHandler::solidity_verifier(const Request& request) 
 base::Result<Circuit> CircuitHandler::find_by_digest(const Request& request) {
   const std::string& digest = request.parameter("digest");
   auto live = store_.circuits().find_circuit_by_key(project_of(request), digest);
-  if (live.ok() || live.error().code != base::ErrorCode::not_found) return live;
+  if (live.ok() || live.error().code != ErrorCode::not_found) return live;
   auto deleted = store_.circuits().deleted_circuit(project_of(request), digest);
   const bool is_found = deleted.ok() && deleted->key_digest == digest;
-  return is_found || (!deleted.ok() && deleted.error().code != base::ErrorCode::not_found) ? deleted
-                                                                                           : live;
+  return is_found || (!deleted.ok() && deleted.error().code != ErrorCode::not_found) ? deleted
+                                                                                     : live;
 }
 
 CircuitHandler::Reply CircuitHandler::verification_key_of_digest(const Request& request) {

@@ -5,16 +5,15 @@
 #include <fmt/format.h>
 
 #include "base/log/log.h"
-#include "cluster/gateway/circuits/unused_files.h"
 #include "cluster/gateway/requests/replies.h"
 
 namespace zkp::cluster::gateway {
 
-base::Result<io::http::Response> DeletionHandler::remove(const io::http::Request& request) const {
+base::Result<http::Response> DeletionHandler::remove(const http::Request& request) const {
   // A client that sends ?version=2 or ?dry_run=true must not lose all versions by mistake.
   if (!request.query.empty()) {
-    return base::Error{base::ErrorCode::invalid_argument,
-                       "want no query; for one version, write NAME@VERSION in the path"};
+    return Error{ErrorCode::invalid_argument,
+                 "want no query; for one version, write NAME@VERSION in the path"};
   }
   const Caller& caller = caller_of(request);
   const std::string& name = request.parameter("type");
@@ -24,7 +23,7 @@ base::Result<io::http::Response> DeletionHandler::remove(const io::http::Request
   ZKP_TRY(Circuits versions, find(*wanted));
   while (!versions.empty()) {
     auto reply = remove(caller, versions);
-    if (reply.ok() || reply.error().code == base::ErrorCode::unavailable) return reply;
+    if (reply.ok() || reply.error().code == ErrorCode::unavailable) return reply;
     // Other requests may have registered or deleted versions meanwhile.
     ZKP_TRY(Circuits now, find(*wanted));
     using store::Circuit;
@@ -40,12 +39,12 @@ base::Result<DeletionHandler::Circuits> DeletionHandler::find(
   auto one = deps_.store.circuits().find_circuit(
       statement::RegisteredCircuit{wanted.name, *wanted.version});
   if (one.ok()) return Circuits{*std::move(one)};
-  if (one.error().code == base::ErrorCode::not_found) return Circuits();
+  if (one.error().code == ErrorCode::not_found) return Circuits();
   return one.error();
 }
 
-base::Result<io::http::Response> DeletionHandler::remove(const Caller& caller,
-                                                         const Circuits& versions) const {
+base::Result<http::Response> DeletionHandler::remove(const Caller& caller,
+                                                     const Circuits& versions) const {
   const base::Time now = deps_.clock.now();
   store::Deletion deletion{versions.front().id.name(), {}, caller.author(), now};
   nlohmann::ordered_json reply;
@@ -75,17 +74,17 @@ base::Result<io::http::Response> DeletionHandler::remove(const Caller& caller,
   return json_reply(200, reply);
 }
 
-base::Error DeletionHandler::no_such_circuit(const statement::ProjectId& project,
-                                             const std::string& name) const {
+Error DeletionHandler::no_such_circuit(const statement::ProjectId& project,
+                                       const std::string& name) const {
   if (const proofs::FamilyInfo* family = deps_.directory.find_family(name)) {
-    return {base::ErrorCode::conflict,
+    return {ErrorCode::conflict,
             fmt::format("{} is a built-in circuit, which all projects share: it cannot be deleted, "
                         "because other projects may use it",
                         family->entry.name)};
   }
   const auto found = deps_.directory.find_registered(project, name);  // The error suggests a name.
   if (!found.ok()) return found.error();
-  return {base::ErrorCode::not_found,
+  return {ErrorCode::not_found,
           fmt::format("want a name or a version, such as {}", found->id.id_in_project())};
 }
 

@@ -2,8 +2,7 @@
 
 #include <string>
 
-#include "cluster/gateway/circuits/file_pins.h"
-#include "cluster/gateway/circuits/file_sizes.h"
+#include "cluster/gateway/circuits/stored_files.h"
 #include "cluster/gateway/lookup/circuit_directory.h"
 #include "cluster/gateway/requests/caller.h"
 #include "cluster/store/artifact_store.h"

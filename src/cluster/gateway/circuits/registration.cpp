@@ -7,9 +7,8 @@
 
 #include "base/input_errors.h"
 #include "base/log/log.h"
-#include "base/os/eviction.h"
+#include "base/os/file.h"
 #include "cluster/gateway/circuits/labels.h"
-#include "cluster/gateway/circuits/unused_files.h"
 #include "cluster/gateway/requests/body_reader.h"
 
 namespace zkp::cluster::gateway {

@@ -4,7 +4,7 @@
 #include <stop_token>
 #include <string>
 
-#include "cluster/gateway/circuits/file_pins.h"
+#include "cluster/gateway/circuits/stored_files.h"
 #include "cluster/gateway/requests/temporary_file.h"
 #include "cluster/gateway/tasks/submission.h"
 #include "cluster/proofs/checker.h"

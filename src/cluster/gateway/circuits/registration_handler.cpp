@@ -6,21 +6,16 @@
 
 #include <fmt/format.h>
 
-#include "cluster/gateway/access/access.h"
 #include "cluster/gateway/circuits/circuit_json.h"
-#include "cluster/gateway/circuits/input_schema.h"
 #include "cluster/gateway/requests/body_reader.h"
 #include "cluster/gateway/requests/plain_content.h"
 #include "cluster/gateway/requests/replies.h"
-#include "statement/network_timing.h"
+#include "files/decompress.h"
 #include "statement/references.h"
+#include "statement/timing.h"
 
 namespace zkp::cluster::gateway {
 namespace {
-
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
 
 Error unexpected_part(const std::string& name) {
   return in_member("/" + name,
@@ -106,7 +101,7 @@ base::Status in_part(std::string_view name, base::Status status) {
 
 // Hides the details of a disk error: clients cannot repair it, and should not see local paths.
 Error hide_disk_error(const Error& error) {
-  return base::Error{ErrorCode::unavailable, error.message}.with_text_for_clients(
+  return Error{ErrorCode::unavailable, error.message}.with_text_for_clients(
       "the gateway cannot store the files; its disk may be full");
 }
 
@@ -411,7 +406,7 @@ http::Response RegistrationHandler::reply_to(const CircuitUpload& upload,
   if (registration.trial && registration.trial->ok()) {
     json["trial_task"] = registration.trial->value().id.to_string();
   } else if (registration.trial) {
-    const base::Error& problem = registration.trial->error();
+    const Error& problem = registration.trial->error();
     json["trial_problem"] = problem.for_clients.empty() ? problem.message : problem.for_clients;
   }
   auto reply = json_reply(registration.is_new_version ? 201 : 200, json);

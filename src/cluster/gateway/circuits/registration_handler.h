@@ -8,7 +8,7 @@
 #include "cluster/gateway/circuits/registration.h"
 #include "cluster/gateway/lookup/circuit_directory.h"
 #include "cluster/gateway/requests/lanes.h"
-#include "cluster/gateway/requests/permits.h"
+#include "cluster/gateway/requests/limiters.h"
 #include "cluster/gateway/uploads/uploads.h"
 #include "files/unpack.h"
 #include "io/http/multipart_reader.h"

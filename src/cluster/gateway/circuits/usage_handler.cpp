@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "base/text/rfc3339.h"
 #include "cluster/gateway/requests/caller.h"
 #include "cluster/gateway/requests/replies.h"
 #include "cluster/gateway/requests/request_parameters.h"
@@ -13,9 +14,6 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
 using nlohmann::ordered_json;
 using std::chrono::days;
 using store::Day;

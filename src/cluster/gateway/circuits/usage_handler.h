@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/gateway/circuits/file_sizes.h"
+#include "cluster/gateway/circuits/stored_files.h"
 #include "cluster/status/metrics.h"
 #include "cluster/store/store.h"
 #include "io/http/message.h"

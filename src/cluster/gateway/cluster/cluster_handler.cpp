@@ -12,7 +12,6 @@ namespace zkp::cluster::gateway {
 namespace {
 
 using nlohmann::ordered_json;
-using store::Circuit;
 
 constexpr std::size_t kMaxCircuits = 1000;
 
@@ -97,7 +96,7 @@ ordered_json workers_json(const ClusterState& cluster) {
   return json;
 }
 
-ClusterHandler::Reply ClusterHandler::get(const io::http::Request& request,
+ClusterHandler::Reply ClusterHandler::get(const http::Request& request,
                                           std::chrono::steady_clock::time_point arrived) {
   const statement::ProjectId& project = project_of(request);
   std::unique_lock lock(mutex_);
@@ -158,7 +157,7 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   ZKP_TRY(state.failed_circuits_of_project, deps_.store.circuits().registered_circuits(
                                                 {.project = project, .name = ""}, kMaxCircuits));
   std::erase_if(state.failed_circuits_of_project,
-                [](const Circuit& circuit) { return circuit.failure.empty(); });
+                [](const store::Circuit& circuit) { return circuit.failure.empty(); });
   return state;
 }
 

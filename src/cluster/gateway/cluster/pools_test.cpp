@@ -14,7 +14,6 @@ namespace {
 
 using store::Backlog;
 using testing::ElementsAre;
-using testing::HasSubstr;
 using testing::Pair;
 
 constexpr std::uint64_t kMebibyte = 1 << 20;
@@ -132,7 +131,7 @@ TEST(Pools, AWrongSettingIsRefusedWithItsCause) {
   for (const auto& [text, cause] : wrong) {
     const auto pools = Pools::parse(text);
     ASSERT_FALSE(pools.ok()) << text;
-    EXPECT_THAT(pools.error().message, HasSubstr(cause));
+    EXPECT_THAT(pools.error().message, testing::HasSubstr(cause));
   }
 }
 

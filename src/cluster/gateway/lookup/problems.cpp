@@ -1,7 +1,6 @@
 #include "cluster/gateway/lookup/problems.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include <fmt/format.h>

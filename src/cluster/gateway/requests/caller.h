@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "cluster/gateway/requests/rate_limit.h"
+#include "cluster/gateway/requests/limiters.h"
 #include "cluster/store/store.h"
 #include "io/http/message.h"
 

@@ -8,8 +8,6 @@
 
 namespace zkp::cluster::gateway {
 
-namespace http = io::http;
-
 std::string json_text(const nlohmann::ordered_json& json) {
   return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }

@@ -2,9 +2,13 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include "base/input_errors.h"
+#include "base/similar_name.h"
 #include "base/text/rfc3339.h"
 #include "base/text/strings.h"
 #include "cluster/gateway/requests/caller.h"
@@ -14,11 +18,7 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
 using std::chrono::milliseconds;
-using task::TaskId;
 
 constexpr milliseconds kMaxWait{60'000};
 constexpr std::size_t kDefaultListed = 50, kMaxListed = 200;
@@ -71,10 +71,23 @@ base::Result<std::optional<base::Time>> time_parameter(const http::Request& requ
                fmt::format("{}: want a time of RFC 3339, such as 2027-01-31T09:00:00Z", name)};
 }
 
+constexpr std::size_t kMaxShownNameBytes = 64;
+
+std::string advice_for_parameter(const std::string& name, const std::vector<std::string>& known) {
+  if (known.empty()) return "this list has no parameters";
+  std::string similar = base::similar_name(name, known);
+  for (const std::string& other : known) {
+    const bool is_part = name.size() > 2 && (other.starts_with(name) || other.ends_with(name));
+    if (similar.empty() && (is_part || name.starts_with(other))) similar = other;
+  }
+  return similar.empty() ? fmt::format("this list has {}", fmt::join(known, ", "))
+                         : fmt::format("did you mean {}?", similar);
+}
+
 }  // namespace
 
-base::Result<TaskId> task_id(const http::Request& request) {
-  auto id = TaskId::parse(request.parameter("id"));
+base::Result<task::TaskId> task_id(const http::Request& request) {
+  auto id = task::TaskId::parse(request.parameter("id"));
   if (!id.ok()) return Error{ErrorCode::not_found, "there is no such task: the id is not a UUID"};
   return id;
 }
@@ -121,7 +134,7 @@ base::Result<store::TaskFilter> filter_of(const http::Request& request) {
     filter.max_skipped = store::kSkipAll;
   }
   if (const std::string text = cursor_of(request); !text.empty()) {
-    auto before = TaskId::parse(text);
+    auto before = task::TaskId::parse(text);
     if (!before.ok()) {
       return Error{ErrorCode::invalid_argument, "cursor: want the next_cursor of a response"};
     }
@@ -159,6 +172,41 @@ base::Result<std::string> idempotency_key(const http::Request& request) {
   return Error{ErrorCode::invalid_argument,
                fmt::format("Idempotency-Key: want 1 to {} visible ASCII characters without spaces",
                            kMaxKeyCharacters)};
+}
+
+nlohmann::ordered_json query_warnings(const http::Request& request,
+                                      const std::vector<std::string>& known) {
+  auto warnings = nlohmann::ordered_json::array();
+  std::map<std::string_view, int> counts;
+  for (const auto& [name, value] : request.query) {
+    const int count = ++counts[name];
+    const bool is_known = std::ranges::find(known, name) != known.end();
+    const std::string shown = name.substr(0, kMaxShownNameBytes);
+    std::string detail;
+    if (!is_known && count == 1) {
+      detail = fmt::format("the unknown parameter {} was ignored; {}", shown,
+                           advice_for_parameter(name, known));
+    } else if (is_known && count == 2 && name != "label") {
+      detail = fmt::format("only the first value of {} was used", shown);
+    } else if (name == "circuit_type" && count == 1 &&
+               value.find_first_of("@/") != std::string::npos) {
+      detail = "nothing can match: want the name of a circuit, without a version or a size";
+    }
+    if (!detail.empty()) warnings.push_back({{"parameter", shown}, {"detail", detail}});
+    if (warnings.size() == base::InputErrors::kMaxDetails) break;
+  }
+  return warnings;
+}
+
+base::Result<http::Response> with_query_warnings(base::Result<http::Response> reply,
+                                                 const http::Request& request,
+                                                 const std::vector<std::string>& known) {
+  if (!reply.ok() || reply->status != 200) return reply;
+  const auto warnings = query_warnings(request, known);
+  if (warnings.empty()) return reply;
+  ZKP_ASSERT(reply->body.size() > 2 && reply->body.back() == '}');
+  reply->body.insert(reply->body.size() - 1, R"(,"warnings":)" + json_text(warnings));
+  return reply;
 }
 
 }  // namespace zkp::cluster::gateway

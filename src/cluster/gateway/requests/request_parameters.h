@@ -3,6 +3,9 @@
 #include <chrono>
 #include <cstddef>
 #include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
 
 #include "cluster/store/store.h"
 #include "io/http/message.h"
@@ -27,5 +30,16 @@ base::Result<store::ResultFilter> result_filter_of(const io::http::Request& requ
 // Returns the header Idempotency-Key, or an empty string. For a visitor (an application's user with
 // a token), it is prefixed with the visitor's id, so that nobody can take or probe another's keys.
 base::Result<std::string> idempotency_key(const io::http::Request& request);
+
+// A list ignores query parameters that it does not know, because released clients may send them. A
+// misspelt filter would then silently select everything, so the response warns of them.
+
+// Returns an array with a warning for each parameter that is unknown, repeated, or cannot match.
+nlohmann::ordered_json query_warnings(const io::http::Request& request,
+                                      const std::vector<std::string>& known);
+// Adds the query_warnings(), if there are any, to a successful response with a JSON object.
+base::Result<io::http::Response> with_query_warnings(base::Result<io::http::Response> reply,
+                                                     const io::http::Request& request,
+                                                     const std::vector<std::string>& known);
 
 }  // namespace zkp::cluster::gateway

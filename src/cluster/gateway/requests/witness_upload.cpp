@@ -8,7 +8,6 @@ namespace zkp::cluster::gateway {
 namespace {
 
 namespace http = io::http;
-using base::Error;
 using base::ErrorCode;
 
 struct PartBuffer {
@@ -74,7 +73,7 @@ http::Awaitable<base::Result<WitnessUpload>> receive_witness(http::MultipartRead
     }
   }
   if (upload.task.size() > 0 && upload.witness.size() > 0) co_return upload;
-  co_return Error{
+  co_return base::Error{
       ErrorCode::invalid_argument,
       "want a part task (JSON: circuit_type, options) and a part witness (.wtns) or share"};
 }

@@ -4,7 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "cluster/gateway/requests/query_warnings.h"
 #include "cluster/gateway/requests/replies.h"
 #include "cluster/gateway/requests/request_parameters.h"
 #include "cluster/gateway/results/stream_cursor.h"
@@ -13,9 +12,7 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
 using nlohmann::ordered_json;
-using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 using store::ResultPage;
 
@@ -24,8 +21,8 @@ constexpr int kMaxSkippedPages = 10;
 // A slow client keeps one page of events in memory.
 constexpr std::uint64_t kMaxEventPageBytes = 256 << 10;
 
-milliseconds time_until(steady_clock::time_point end) {
-  return std::chrono::ceil<milliseconds>(end - steady_clock::now());
+std::chrono::milliseconds time_until(steady_clock::time_point end) {
+  return std::chrono::ceil<std::chrono::milliseconds>(end - steady_clock::now());
 }
 
 http::Response gap_problem(ResultPage::Gap gap, const std::string& next_cursor,
@@ -66,7 +63,7 @@ base::Result<ResultHandler::Reader> ResultHandler::reader_of(const Request& requ
   ZKP_TRY(reader.request.filter, result_filter_of(request));
   const std::string_view from = request.query_value("from").value_or("");
   if (!from.empty() && from != "oldest" && from != "now")
-    return base::Error{base::ErrorCode::invalid_argument, "from: want oldest or now"};
+    return Error{ErrorCode::invalid_argument, "from: want oldest or now"};
   reader.begins_now = from == "now";
   if (!cursor.empty()) {
     ZKP_TRY(reader.request.after, parse_stream_cursor(cursor, reader.request.project));

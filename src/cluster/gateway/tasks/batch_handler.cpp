@@ -2,25 +2,23 @@
 
 #include <functional>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include <fmt/format.h>
 
 #include "base/json/json_text.h"
 #include "base/json/wiped.h"
+#include "base/os/this_thread.h"
 #include "cluster/gateway/requests/body_reader.h"
 #include "cluster/gateway/requests/request_parameters.h"
-#include "cluster/gateway/tasks/batch_limiter.h"
 #include "cluster/gateway/tasks/idempotency.h"
 
 namespace zkp::cluster::gateway {
 namespace {
 
 namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
 using nlohmann::json;
-using store::Circuit;
 
 // A task needs this much memory beyond the body, for its rows and for a result with 20 errors.
 constexpr std::size_t kMemoryPerTask = 8 << 10;
@@ -49,7 +47,7 @@ class BatchCircuits {
                 http::BodySource& memory)
       : deps_(deps), caller_(caller), tasks_(tasks), memory_(memory) {}
 
-  base::Result<Circuit> find(const std::string& name) {
+  base::Result<store::Circuit> find(const std::string& name) {
     if (const auto known = found_.find(name); known != found_.end()) return known->second;
     if (misses_ >= kMaxSuggestions && !name.starts_with("sha256:")) {
       ZKP_TRY(const bool is_known, exists(without_version(name)));
@@ -92,7 +90,7 @@ class BatchCircuits {
   const Caller& caller_;
   const json& tasks_;
   http::BodySource& memory_;
-  std::map<std::string, base::Result<Circuit>> found_;
+  std::map<std::string, base::Result<store::Circuit>> found_;
   std::size_t misses_ = 0;
   std::optional<std::set<std::string>> existing_;
 };
@@ -108,8 +106,8 @@ std::vector<std::string> keys_of_tasks(const std::string& key, std::size_t count
 }
 
 // Returns whether the other tasks would get the same error, for lack of the database or of memory.
-bool ends_batch(const Error& error) {
-  return error.code == ErrorCode::unavailable || error.code == ErrorCode::too_large;
+bool ends_batch(const base::Error& error) {
+  return error.code == base::ErrorCode::unavailable || error.code == base::ErrorCode::too_large;
 }
 
 // If the limiter admits another task, parses it, and charges any new built-in key to the project.
@@ -127,6 +125,56 @@ base::Result<ProofRequest> parse_and_charge(const json& task, const KnownCircuit
 }
 
 }  // namespace
+
+BatchLimiter::BatchLimiter(const Caller& caller, const store::Pending& pending,
+                           const store::PendingLimits& limits, std::chrono::milliseconds max_time)
+    : caller_(caller),
+      pending_(pending),
+      limits_(limits),
+      end_(base::thread_cpu_time() + max_time) {}
+
+base::Status BatchLimiter::take() {
+  if (status_.ok()) status_ = check();
+  if (status_.ok()) ++taken_;
+  return status_;
+}
+
+void BatchLimiter::give_back() {
+  if (--taken_ == 0) return;  // The request itself counted for the first task.
+  for (const auto& rate : caller_.rates) rate->give_back();
+}
+
+base::Error BatchLimiter::end(const std::string& cause) {
+  give_back();
+  status_ =
+      base::Error{base::ErrorCode::resource_exhausted, cause + "; send the remaining tasks again"};
+  return status_.error();
+}
+
+// The first task is exempt from the time limit.
+base::Status BatchLimiter::check() {
+  ZKP_CHECK(check_room({pending_.total + taken_, pending_.in_project + taken_}, limits_));
+  if (std::exchange(is_first_, false)) return {};
+  if (base::thread_cpu_time() > end_) {
+    return base::Error{base::ErrorCode::resource_exhausted,
+                       "the batch has used up its processor time; send the remaining tasks again"};
+  }
+  // The rate limits have already counted the request itself, which covers the first task.
+  if (taken_ == 0 || take_request()) return {};
+  return base::Error{
+      base::ErrorCode::resource_exhausted,
+      "the rate limit allows no more tasks now: each new task counts as one request"};
+}
+
+// Counts a request for all of the caller's limits, or for none.
+bool BatchLimiter::take_request() {
+  for (std::size_t i = 0; i < caller_.rates.size(); ++i) {
+    if (caller_.rates[i]->try_acquire(RateLimit::Clock::now())) continue;
+    for (std::size_t earlier = 0; earlier < i; ++earlier) caller_.rates[earlier]->give_back();
+    return false;
+  }
+  return true;
+}
 
 base::Result<BatchReply> BatchHandler::accept(const http::Request& request, std::string_view text,
                                               http::BodySource& memory) const {

@@ -34,7 +34,7 @@ void BatchReply::show(std::size_t index, nlohmann::ordered_json task) {
   results_[index] = fmt::format(R"({{"task":{}}})", json_text(task));
 }
 
-void BatchReply::refuse(std::size_t index, base::Error error) {
+void BatchReply::refuse(std::size_t index, Error error) {
   namespace http = io::http;
   // The message of a server error is not for clients, so it must not get into the list of errors.
   if (http::status_of(error) < 500) error = in_member(place_in_batch(index), std::move(error));
@@ -58,9 +58,9 @@ std::size_t BatchReply::memory_bytes() const {
   return sum;
 }
 
-io::http::Response BatchReply::finish() { return finish_with(""); }
+http::Response BatchReply::finish() { return finish_with(""); }
 
-io::http::Response BatchReply::finish_after_wait(BatchWait::Outcome outcome) {
+http::Response BatchReply::finish_after_wait(BatchWait::Outcome outcome) {
   auto remaining = nlohmann::ordered_json::array();
   for (const auto& [index, task] : accepted_by_index_) {
     if (outcome.ended.contains(task.id)) {
@@ -72,7 +72,7 @@ io::http::Response BatchReply::finish_after_wait(BatchWait::Outcome outcome) {
   return finish_with(R"(,"remaining":)" + json_text(remaining));
 }
 
-io::http::Response BatchReply::finish_with(const std::string& more_members) {
+http::Response BatchReply::finish_with(const std::string& more_members) {
   reply_.body = fmt::format(R"({{"accepted":{},"refused":{},"results":[{}]{}}})",
                             accepted_by_index_.size(), results_.size() - accepted_by_index_.size(),
                             fmt::join(results_, ","), more_members);

@@ -17,9 +17,10 @@ constexpr std::uint64_t kMaxResultBytesOfWait = 4 << 20;
 
 }  // namespace
 
-io::http::Awaitable<BatchWait::Reply> BatchWait::wait(
-    const Caller& caller, const std::vector<TaskId>& ids, std::chrono::milliseconds max_wait,
-    std::function<io::http::Response(Outcome)> respond) {
+http::Awaitable<BatchWait::Reply> BatchWait::wait(const Caller& caller,
+                                                  const std::vector<TaskId>& ids,
+                                                  std::chrono::milliseconds max_wait,
+                                                  std::function<http::Response(Outcome)> respond) {
   using std::chrono::steady_clock;
   const auto until = steady_clock::now() + max_wait;
   // The watcher is created before the first read, so that no notification is missed.
@@ -112,9 +113,9 @@ base::Result<std::vector<BatchWait::TaskId>> BatchWait::parse_ids(std::string_vi
   return ids;
 }
 
-io::http::Awaitable<BatchWait::Reply> BatchWait::serve(const Caller& caller,
-                                                       const std::vector<TaskId>& ids,
-                                                       std::chrono::milliseconds max_wait) {
+http::Awaitable<BatchWait::Reply> BatchWait::serve(const Caller& caller,
+                                                   const std::vector<TaskId>& ids,
+                                                   std::chrono::milliseconds max_wait) {
   return wait(caller, ids, max_wait, [&ids](Outcome outcome) {
     nlohmann::ordered_json body{{"tasks", nlohmann::ordered_json::array()},
                                 {"remaining", outcome.remaining},
@@ -122,7 +123,7 @@ io::http::Awaitable<BatchWait::Reply> BatchWait::serve(const Caller& caller,
     for (const TaskId& id : ids) {
       if (outcome.ended.contains(id)) body["tasks"].push_back(std::move(outcome.ended.at(id)));
     }
-    io::http::Response reply = json_reply(200, body);
+    http::Response reply = json_reply(200, body);
     reply.is_repeatable = true;
     return reply;
   });

@@ -6,18 +6,18 @@
 
 namespace zkp::cluster::gateway {
 
-base::Result<io::http::Response> EventStreams::open(const Caller& caller, Writer writer) {
+base::Result<http::Response> EventStreams::open(const Caller& caller, Writer writer) {
   const std::string& project = caller.project.value;
   const std::pair permits(of_projects_.try_take(project),
                           of_callers_.try_take(caller.is_visitor() ? project + " " + caller.visitor
                                                                    : caller.key_id.value_or("")));
   if (!permits.first || !permits.second) {
-    return base::Error{base::ErrorCode::resource_exhausted, "too many event streams are open"};
+    return Error{ErrorCode::resource_exhausted, "too many event streams are open"};
   }
-  return io::http::Response{
+  return http::Response{
       .content_type = "text/event-stream",
       .headers = {{"X-Accel-Buffering", "no"}},  // The header keeps nginx from buffering.
-      .stream = [writer = std::move(writer), permits](io::http::StreamWriter& out) {
+      .stream = [writer = std::move(writer), permits](http::StreamWriter& out) {
         return writer(out);
       }};
 }

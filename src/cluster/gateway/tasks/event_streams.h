@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cluster/gateway/requests/caller.h"
-#include "cluster/gateway/requests/permits.h"
+#include "cluster/gateway/requests/limiters.h"
 
 namespace zkp::cluster::gateway {
 

@@ -16,10 +16,6 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
-using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 using task::TaskId;
 
@@ -169,7 +165,7 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::get(const Request& request) {
 
 http::Awaitable<ProofHandler::Found> ProofHandler::wait_for_end(const Caller& caller,
                                                                 const TaskId& id,
-                                                                milliseconds wait) {
+                                                                std::chrono::milliseconds wait) {
   const auto until = steady_clock::now() + wait;
   // The watcher is created before the first read, so that no notification is missed.
   std::unique_ptr<TaskWatch::Watcher> watcher;
@@ -179,7 +175,7 @@ http::Awaitable<ProofHandler::Found> ProofHandler::wait_for_end(const Caller& ca
   }
   while (true) {
     auto found = co_await find(caller, id);
-    const auto left = std::chrono::ceil<milliseconds>(until - steady_clock::now());
+    const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - steady_clock::now());
     if (!found.ok() || is_terminal(found->task.status) || left.count() <= 0 ||
         deps_.watch.closed()) {
       co_return found;

@@ -4,6 +4,18 @@
 
 namespace zkp::cluster::gateway {
 
+base::Result<std::optional<base::Duration>> Retention::get() const {
+  constexpr std::chrono::seconds kReuse{5};
+  const auto now = std::chrono::steady_clock::now();
+  std::unique_lock lock(mutex_);
+  if (known_ && now < known_until_) return known_;
+  known_until_ = now + kReuse;  // Other threads use the old value meanwhile.
+  lock.unlock();
+  ZKP_TRY(const auto reading, store_.read());
+  lock.lock();
+  return known_ = reading.retention;
+}
+
 base::Result<nlohmann::ordered_json> ResultWriter::write(const task::Task& task) {
   nlohmann::ordered_json json = task_result_json(task);
   if (task.proof && task.statement.circuit.registered() != nullptr) {

@@ -1,14 +1,33 @@
 #pragma once
 
+#include <chrono>
 #include <map>
+#include <mutex>
+#include <optional>
 
 #include <nlohmann/json.hpp>
 
 #include "cluster/gateway/lookup/circuit_directory.h"
-#include "cluster/gateway/tasks/retention.h"
+#include "cluster/store/clock_store.h"
 #include "cluster/store/tasks.h"
 
 namespace zkp::cluster::gateway {
+
+// Knows for how long the leader keeps finished tasks. Calls can block. Thread-safe.
+class Retention {
+ public:
+  // REQUIRES: the store outlives this object.
+  explicit Retention(store::ClockStore& store) : store_(store) {}
+
+  // Returns nothing if no leader has stored it yet.
+  [[nodiscard]] base::Result<std::optional<base::Duration>> get() const;
+
+ private:
+  store::ClockStore& store_;
+  mutable std::mutex mutex_;
+  mutable std::optional<base::Duration> known_;
+  mutable std::chrono::steady_clock::time_point known_until_;
+};
 
 // Makes the JSON of the tasks of one response. It adds what a finished task does not know itself:
 // when it expires, whether its key is revoked or insecure, and how uniform its proof was. It looks

@@ -1,7 +1,5 @@
 #include "cluster/gateway/tasks/submission.h"
 
-#include <set>
-
 #include "base/log/log.h"
 #include "cluster/input_seal/sealed_parts.h"
 
@@ -11,6 +9,26 @@ namespace {
 constexpr std::chrono::minutes kProblemLifetime{1};
 
 }  // namespace
+
+bool BuiltInQuota::is_free(const statement::CircuitId& circuit) {
+  const std::lock_guard lock(mutex_);
+  return circuit.shape() == nullptr || paid_.contains(circuit);
+}
+
+base::Status BuiltInQuota::charge(const statement::ProjectId& project,
+                                  const statement::CircuitId& circuit, std::uint64_t max_bytes) {
+  const statement::Shape* const shape = circuit.shape();
+  if (is_free(circuit)) return {};
+  const auto found = store_.find_circuit(circuit);
+  if (!found.ok()) {
+    if (found.error().code != base::ErrorCode::not_found) return found.error();
+    ZKP_TRY(const proofs::FamilySize size, checker_.size_of(*shape));
+    ZKP_CHECK(store_.charge_built_in(project, *shape, {size.file_bytes, max_bytes}));
+  }
+  const std::lock_guard lock(mutex_);
+  paid_.insert(circuit);
+  return {};
+}
 
 void log_submitted(const store::Submitted& submitted) {
   base::log_info(log_fields(submitted.task), "{}",

@@ -11,13 +11,36 @@
 #include "base/random.h"
 #include "base/time.h"
 #include "cluster/gateway/requests/caller.h"
-#include "cluster/gateway/tasks/built_in_quota.h"
 #include "cluster/gateway/tasks/proof_request.h"
 #include "cluster/input_seal/input_seal.h"
-#include "cluster/store/request_identity.h"
+#include "cluster/proofs/checker.h"
 #include "cluster/store/store.h"
+#include "cluster/store/tasks.h"
 
 namespace zkp::cluster::gateway {
+
+// The first task for a new size of a built-in circuit makes the network store a key permanently.
+// This class charges such a key to the quota of the project that causes it. Thread-safe.
+class BuiltInQuota {
+ public:
+  // REQUIRES: the store and the checker outlive this object.
+  BuiltInQuota(store::CircuitStore& store, const proofs::Checker& checker)
+      : store_(store), checker_(checker) {}
+
+  // Charges the circuit's key to the project if it is a new built-in one. Fails with
+  // resource_exhausted if the project would exceed its quota, `max_bytes`. Blocks only for a
+  // built-in circuit that this gateway has not seen yet.
+  base::Status charge(const statement::ProjectId& project, const statement::CircuitId& circuit,
+                      std::uint64_t max_bytes);
+  // Returns true if charge() is known to do nothing for this circuit.
+  bool is_free(const statement::CircuitId& circuit);
+
+ private:
+  store::CircuitStore& store_;
+  const proofs::Checker& checker_;
+  std::mutex mutex_;
+  std::set<statement::CircuitId> paid_;  // The circuits that are known to need no further charge.
+};
 
 void log_submitted(const store::Submitted& submitted);
 // Returns the message for clients if the error is one of the store itself, and not a refusal.

@@ -9,8 +9,6 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::ErrorCode;
 using nlohmann::json;
 
 struct ProofToVerify {
@@ -24,7 +22,7 @@ base::Status check_spelling(std::string_view signals_json, bool is_strict) {
   const base::Status canonical = statement::check_canonical_signals(
       signals_json, is_strict ? Integers::refuse : Integers::accept);
   if (canonical.ok() || is_strict) return canonical;
-  base::Error error = canonical.error();
+  Error error = canonical.error();
   error.message += R"(. With "lenient": true, other spellings are accepted)";
   return error;
 }

@@ -2,24 +2,22 @@
 
 #include <algorithm>
 
-#include "base/crypto/sha256.h"
 #include "cluster/gateway/requests/body_reader.h"
 #include "cluster/gateway/requests/plain_content.h"
+#include "cluster/gateway/requests/witness_size.h"
 
 namespace zkp::cluster::gateway {
 namespace {
 
 namespace http = io::http;
-using base::Error;
 using base::ErrorCode;
-using statement::InputKind;
 
 constexpr std::size_t kMaxTaskBytes = 64 << 10;
 
 // Returns whether the file is uncompressed. An encrypted share can begin like any file, so it
 // always counts as uncompressed.
 bool is_uncompressed(const WitnessUpload& upload) {
-  return upload.kind == InputKind::share ||
+  return upload.kind == statement::InputKind::share ||
          files::kind_of(upload.witness.reveal()) == files::Kind::wtns;
 }
 
@@ -60,6 +58,58 @@ Fingerprint fingerprint_of(const WitnessUpload& upload, base::ByteView content,
 }
 
 }  // namespace
+
+base::Status WitnessStream::begin(std::string_view task, statement::InputKind kind) {
+  ZKP_TRY(task_, parse_witness_task(task, kind, circuits_));
+  ZKP_TRY(auto begun,
+          uploads_.begin(circuits_.caller, {.kind = name_of(kind), .circuit = task_.circuit}));
+  upload_ = std::move(begun.upload);
+  has_begun_ = true;
+  return {};
+}
+
+base::Status WitnessStream::store(base::ByteView part, bool is_last) {
+  hashed_.update(part);
+  if (!upload_) return {};
+  const base::Status fits =
+      check_witness_size(task_.circuit, upload_->kind, upload_->parts.size_bytes + part.size());
+  if (!fits.ok()) return in_member("/" + upload_->kind, fits.error());
+  if (first_part_.empty()) first_part_ = base::SecretBytes::copy_of(part);
+  return uploads_.put_streamed(circuits_.caller, *upload_, part, is_last);
+}
+
+base::Status WitnessStream::drain(base::GrowingSecret<std::uint8_t>& bytes) {
+  const std::size_t part_bytes = uploads_.part_bytes();
+  base::ByteView rest = bytes.reveal();
+  for (; rest.size() > part_bytes; rest = rest.subspan(part_bytes)) {
+    ZKP_CHECK(store(rest.first(part_bytes), false));
+  }
+  base::GrowingSecret<std::uint8_t> left;
+  left.append(rest);
+  bytes = std::move(left);
+  return {};
+}
+
+base::Status WitnessStream::finish(base::GrowingSecret<std::uint8_t>& bytes) {
+  ZKP_CHECK(drain(bytes));
+  ZKP_CHECK(store(bytes.reveal(), true));
+  digest_ = hashed_.finish();
+  return {};
+}
+
+base::Result<ProofRequest> WitnessStream::request() const {
+  // Only now does the size show whether the file is complete.
+  const auto expected =
+      circuits_.checker.expected_of_beginning({task_.circuit.id, task_.kind}, first_part_.reveal(),
+                                              upload_->parts.size_bytes, key_of(task_.circuit));
+  if (!expected.ok()) return in_member("/" + upload_->kind, expected.error());
+  return request_with_upload(task_, *upload_);
+}
+
+// If this fails, the upload expires.
+void WitnessStream::discard() {
+  if (upload_) (void)uploads_.remove(*upload_);
+}
 
 http::Awaitable<WitnessSubmissions::Submitted> WitnessSubmissions::receive(
     const Request& request, http::BodySource& body, http::MultipartReader& parts) {
@@ -122,12 +172,12 @@ base::Status WitnessSubmissions::begin_stream(Arrival& arrival, const WitnessUpl
 
 base::Status WitnessSubmissions::unpack(Arrival& arrival, WitnessUpload& upload) const {
   ZKP_CHECK(unpack_task(upload, arrival.body));
-  if (upload.kind == InputKind::share) return {};
+  if (upload.kind == statement::InputKind::share) return {};
   const std::size_t max_bytes = arrival.circuits.caller.max_bytes(options_.max_bytes);
   base::Status plain = unpack_in_memory(
       upload.witness, {files::Kind::wtns, std::min(max_bytes, kMaxHeldWitnessBytes)}, arrival.body);
   if (plain.ok()) return plain;
-  Error error = std::move(plain).error();
+  base::Error error = std::move(plain).error();
   if (error.code == ErrorCode::too_large && max_bytes > kMaxHeldWitnessBytes) {
     error.message += "; send a larger witness without compression";
   }
@@ -193,7 +243,7 @@ std::optional<WitnessSubmissions::Submitted> WitnessSubmissions::repeat_upload(
     IdempotentRequest once(request, deps_.submissions, deps_.fingerprints);
     ZKP_CHECK(once.find_earlier());
     if (!once.earlier() || once.earlier()->task.id != task->id) {
-      return Error{ErrorCode::conflict, "another request has used this upload"}.with(
+      return base::Error{ErrorCode::conflict, "another request has used this upload"}.with(
           base::Reason::upload_lost);
     }
     return has_options(*task, asked.options) ? task : store::key_was_used();

@@ -12,10 +12,6 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-namespace http = io::http;
-using base::Error;
-using base::ErrorCode;
-
 // Memory is needed for the buffer of a part, for its growth, and for the encrypted copy.
 constexpr std::size_t kMemoryPerPartByte = 3;
 

@@ -1,10 +1,13 @@
 #include "cluster/gateway/uploads/uploads.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "base/crypto/sha256.h"
+#include "base/log/log.h"
+#include "base/pause.h"
 #include "cluster/gateway/requests/body_reader.h"
 #include "cluster/gateway/requests/witness_size.h"
 #include "files/unpack.h"
@@ -44,6 +47,9 @@ base::Status check_uncompressed(base::ByteView witness) {
   return Error{ErrorCode::invalid_argument,
                "the witness is compressed: unpack it before the upload"};
 }
+
+// Orphans are parts without an upload. The search for them is rare, as it lists all stored parts.
+constexpr unsigned kRoundsBetweenSearches = 12;
 
 }  // namespace
 
@@ -302,6 +308,45 @@ base::Status Uploads::remove(const Upload& upload) {
   if (!task.ok() && task.error().code == ErrorCode::not_found) return store::no_upload(upload.id);
   if (!task.ok()) return task.error();
   return Error{ErrorCode::conflict, "a task uses this upload, which is deleted when the task ends"};
+}
+
+Sweeper::Sweeper(store::Store& store, store::ArtifactStore& artifacts, const base::Clock& clock,
+                 std::chrono::milliseconds period)
+    : store_(store),
+      artifacts_(artifacts),
+      clock_(clock),
+      thread_([this, period](const std::stop_token& stop) { run(stop, period); }) {}
+
+void Sweeper::run(const std::stop_token& stop, std::chrono::milliseconds period) {
+  bool has_failed = false;
+  for (unsigned round = 0; base::pause(period, stop); ++round) {
+    base::Status swept = remove_ended();
+    if (swept.ok() && (has_failed || round % kRoundsBetweenSearches == 0)) swept = remove_orphans();
+    if (!std::exchange(has_failed, !swept.ok()) && has_failed) {
+      base::log_warning("Uploads that have ended are deleted later: {}", swept.error().message);
+    }
+  }
+}
+
+// Nothing expires after the leader's latest mark, because the time since then may be a gap.
+base::Status Sweeper::remove_ended() {
+  ZKP_TRY(const auto reading, store_.clock().read());
+  const base::Time now =
+      std::min(clock_.now(), reading.mark ? reading.mark->time : base::Time::max());
+  ZKP_TRY(const auto ended, store_.uploads().remove_ended(now));
+  for (const task::TaskId& id : ended) ZKP_CHECK(artifacts_.remove_parts(id));
+  return {};
+}
+
+// An upload is recorded before its first part, so the parts must be listed before the uploads.
+base::Status Sweeper::remove_orphans() {
+  ZKP_TRY(const auto with_parts, artifacts_.uploads_with_parts());
+  if (with_parts.empty()) return {};
+  ZKP_TRY(const auto recorded, store_.uploads().ids());
+  for (const task::TaskId& id : with_parts) {
+    if (!recorded.contains(id)) ZKP_CHECK(artifacts_.remove_parts(id));
+  }
+  return {};
 }
 
 }  // namespace zkp::cluster::gateway

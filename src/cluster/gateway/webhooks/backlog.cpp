@@ -48,8 +48,7 @@ base::Status WebhookBacklog::save(const std::string& holder) {
   has_unsaved_answers_ = false;
   ZKP_TRY(const auto outcome, deps_.store.webhooks().update(update));
   if (outcome == task::Outcome::applied) return {};
-  return base::Error{base::ErrorCode::conflict,
-                     "the webhook was changed, or another gateway has it"};
+  return Error{ErrorCode::conflict, "the webhook was changed, or another gateway has it"};
 }
 
 bool WebhookBacklog::has_room() const {
@@ -120,8 +119,7 @@ base::Status WebhookBacklog::load_retries(std::size_t limit) {
 base::Status WebhookBacklog::enqueue(const std::vector<task::Task>& tasks) {
   ResultWriter writer(deps_.results);
   for (const task::Task& task : tasks) {
-    if (!task.finished_at)
-      return base::Error{base::ErrorCode::conflict, "the database was restored"};
+    if (!task.finished_at) return Error{ErrorCode::conflict, "the database was restored"};
     ZKP_TRY(const auto data, writer.write(task));
     queue_.push_back({task.id, json_text({{"type", event_type_of(task.status)},
                                           {"timestamp", base::to_rfc3339(*task.finished_at)},

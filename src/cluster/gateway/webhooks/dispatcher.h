@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "cluster/gateway/webhooks/backlog.h"
+#include "cluster/gateway/webhooks/destinations.h"
 #include "cluster/gateway/webhooks/signatures.h"
-#include "cluster/gateway/webhooks/webhook_options.h"
 
 namespace zkp::cluster::gateway {
 

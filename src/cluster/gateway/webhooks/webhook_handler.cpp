@@ -93,10 +93,10 @@ nlohmann::ordered_json WebhookHandler::describe(const Webhook& webhook) const {
   return json;
 }
 
-io::http::Response WebhookHandler::reply_with_secret(int status, const Webhook& webhook) const {
+http::Response WebhookHandler::reply_with_secret(int status, const Webhook& webhook) const {
   nlohmann::ordered_json body = describe(webhook);
   body["secret"] = deps_.signer.reveal(webhook.secret);
-  io::http::Response reply = json_reply(status, body);
+  http::Response reply = json_reply(status, body);
   reply.headers.emplace_back("Cache-Control", "no-store");
   return reply;
 }
@@ -105,7 +105,7 @@ base::Result<Webhook> WebhookHandler::find(const Request& request) const {
   ZKP_TRY(auto webhooks, deps_.store.webhooks().list(project_of(request)));
   const auto found = std::ranges::find(webhooks, request.parameter("webhook_id"), &Webhook::id);
   if (found != webhooks.end()) return std::move(*found);
-  return base::Error{base::ErrorCode::not_found, "there is no such webhook"};
+  return Error{ErrorCode::not_found, "there is no such webhook"};
 }
 
 store::WebhookChange WebhookHandler::change_of(const Request& request) const {
@@ -124,9 +124,9 @@ WebhookHandler::Reply WebhookHandler::create(const Request& request) const {
   if (!has_json_body(request)) return unsupported_media_type(request);
   ZKP_TRY(Webhook webhook, parse_webhook(request.body));
   if (!deps_.destinations.allows(webhook.url)) {
-    return base::Error{base::ErrorCode::permission_denied,
-                       "webhooks may not go to this URL. The operator can allow it with "
-                       "--webhook-destinations (ZKP_WEBHOOK_DESTINATIONS) on each gateway"};
+    return Error{ErrorCode::permission_denied,
+                 "webhooks may not go to this URL. The operator can allow it with "
+                 "--webhook-destinations (ZKP_WEBHOOK_DESTINATIONS) on each gateway"};
   }
   webhook.id = "wh_" + base::random_id(deps_.random);
   webhook.project = project_of(request);

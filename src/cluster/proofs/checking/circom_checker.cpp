@@ -5,12 +5,13 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "base/crypto/sha256.h"
 #include "cluster/catalogue/catalogue.h"
 #include "cluster/catalogue/inputs_json.h"
 #include "cluster/proofs/checking/curve_checks.h"
-#include "cluster/proofs/checking/inputs_digest.h"
 #include "cluster/proofs/checking/padded_inputs.h"
 #include "prover/circom/formats/r1cs.h"
+#include "prover/circom/witness.h"
 #include "prover/circom/witness/inputs/input_names.h"
 #include "prover/engine/all_curves.h"
 #include "prover/engine/systems.h"
@@ -18,6 +19,24 @@
 #include "prover/tools/solidity/contract.h"
 
 namespace zkp::cluster::proofs {
+namespace {
+
+// Hashes inputs by their values. The store keeps keyed hashes of the results, so the bytes that are
+// hashed must never change.
+InputsDigest digest_of_inputs(const prover::circom::Inputs& inputs) {
+  std::map<std::string_view, std::span<const prover::math::Uint256>> by_name;
+  for (const prover::circom::Input& input : inputs) {
+    if (!input.values.empty()) by_name.emplace(input.name, input.values.reveal());
+  }
+  base::Sha256Stream hash;
+  for (const auto& [name, values] : by_name) {
+    hash.update(base::as_bytes(fmt::format("{} {} {}", name.size(), values.size(), name)));
+    hash.update({reinterpret_cast<const std::uint8_t*>(values.data()), values.size_bytes()});
+  }
+  return hash.finish();
+}
+
+}  // namespace
 
 namespace engine = prover::engine;
 

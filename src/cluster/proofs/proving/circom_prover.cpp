@@ -14,7 +14,7 @@
 #include "prover/engine/all_curves.h"
 #include "prover/engine/prepared.h"
 #include "prover/math/parallel/threads.h"
-#include "prover/systems/groth16/trapdoor.h"
+#include "prover/systems/groth16/setup.h"
 #include "prover/tools/trusted_setup/groth16/circuit_hash.h"
 
 namespace zkp::cluster::proofs {
@@ -28,7 +28,6 @@ using base::Error;
 using base::ErrorCode;
 using base::Result;
 using circom::Witness;
-using statement::InputKind;
 using statement::Shape;
 
 // A setup's memory, measured with Poseidon: the constraint system, the key and the files of both.
@@ -195,7 +194,7 @@ Result<statement::JsonProof> CircomProver::prove(const ProofTask& task, const Ge
   ZKP_CHECK(job.enter(prover::Stage::key));
   ZKP_TRY(const auto file, get<Key>(get_file, FileKind::key, job.stop));
   const Shape* shape = task.statement.circuit.shape();
-  const bool has_witness = task.statement.inputs == InputKind::witness;
+  const bool has_witness = task.statement.inputs == statement::InputKind::witness;
   if (shape != nullptr) ZKP_CHECK(check_public_count(*file->key, *shape));
   if (shape == nullptr && !has_witness) return prove_registered(*file->key, task, get_file, job);
 

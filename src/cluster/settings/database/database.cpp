@@ -7,6 +7,7 @@
 
 #include "base/log/log.h"
 #include "base/pause.h"
+#include "base/text/host.h"
 #include "cli/program/program.h"
 #include "cluster/store/postgres/postgres_store.h"
 #include "cluster/store/postgres/servers.h"
@@ -45,8 +46,7 @@ void add_unverified_database_switch(CLI::App& app, bool& allows_unverified) {
 base::Status check_database(const std::string& connection, bool allows_unverified) {
   ZKP_TRY(const auto servers, store::servers_of(connection));
   const auto remote = std::ranges::find_if(servers.hosts, [](const std::string& host) {
-    return !cli::is_loopback(host.find(':') == std::string::npos ? host + ":0"
-                                                                 : "[" + host + "]:0");
+    return !base::is_loopback_host(host.find(':') == std::string::npos ? host : "[" + host + "]");
   });
   if (remote == servers.hosts.end() || servers.ssl_mode == "verify-full") return {};
   if (allows_unverified) {

@@ -4,6 +4,7 @@
 
 #include "cluster/store/sqlite/database.h"
 #include "cluster/store/sqlite/migrations.h"
+#include "cluster/store/sqlite/sqlite_store.h"
 
 namespace zkp::cluster::store {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "cluster/store/postgres/postgres_artifacts.h"
 #include "cluster/store/postgres/postgres_store.h"
-#include "cluster/store/postgres/test_environment.h"
+#include "cluster/store/postgres/test_fixture.h"
 #include "cluster/store/testing/conformance_repeated.h"
 
 namespace zkp::cluster::store {

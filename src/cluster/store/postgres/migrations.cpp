@@ -10,9 +10,6 @@
 namespace zkp::cluster::store::postgres {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
-
 constexpr std::chrono::seconds kTimeout{60};
 // The timeout for converting a database from format 1. It is long because all tasks are copied.
 constexpr std::chrono::hours kConversionTimeout{24};
@@ -73,13 +70,15 @@ constexpr PgQuery kVersion{
 constexpr PgQuery kSetVersion{
     "set_version",
     "UPDATE schema_version SET version = $1, digest = $2, protocol = $3, functions_revision = $4"};
-// Sessions announce their protocol with a lock. Those before protocol 3 have only their name.
+// Sessions announce their protocol with a lock. Those before protocol 3 have only their name,
+// which the connection string may replace.
 constexpr PgQuery kOlderSessions{
     "older_sessions",
     "SELECT count(*) FROM pg_stat_activity a LEFT JOIN pg_locks l "
     "ON l.pid = a.pid AND l.locktype = 'advisory' AND l.classid = 7200 AND l.objsubid = 2 "
     "WHERE a.datname = current_database() "
-    "AND coalesce(l.objid::bigint < $1, a.application_name IN ('zkp', 'zkp watch'))"};
+    "AND coalesce(l.objid::bigint < $1, "
+    "a.application_name IN ('zkp', 'zkp watch', current_setting('application_name')))"};
 
 struct Schema {
   // The number of migrations that were applied, and the digest of their texts.
@@ -105,8 +104,8 @@ base::Result<Schema> schema_of(PgConnection& connection) {
   if (!has_version.flag(0, 0)) return Schema{};
   ZKP_TRY(const Rows rows, connection.query(kVersion));
   if (rows.empty()) {
-    return Error{
-        ErrorCode::data_loss,
+    return base::Error{
+        base::ErrorCode::data_loss,
         "database: schema_version has no row. Has a restore failed, or left out the data?"};
   }
   return Schema{rows.unsigned_number(0, 0), rows.text(0, 1), rows.unsigned_number(0, 2),
@@ -126,10 +125,11 @@ base::Status refuse_incompatible(const Schema& schema) {
 base::Status refuse_older_programs(PgConnection& connection) {
   ZKP_TRY(const Rows older, connection.query(kOlderSessions, Params().count(protocol_version())));
   if (older.number(0, 0) == 0) return {};
-  return Error{ErrorCode::unavailable,
-               fmt::format("database: programs of an older protocol still have {} connections to "
-                           "it. Stop them, so that it can be upgraded to protocol {}",
-                           older.number(0, 0), protocol_version())};
+  return base::Error{
+      base::ErrorCode::unavailable,
+      fmt::format("database: programs of an older protocol still have {} connections to "
+                  "it. Stop them, so that it can be upgraded to protocol {}",
+                  older.number(0, 0), protocol_version())};
 }
 
 base::Status convert_format_1(PgConnection& connection) {
@@ -199,11 +199,12 @@ base::Status check_version(PgConnection& connection) {
   ZKP_TRY(const Schema schema, schema_of(connection));
   ZKP_CHECK(refuse_incompatible(schema));
   if (!schema.is_outdated()) return {};
-  return Error{ErrorCode::failed_precondition,
-               fmt::format("database: the schema has version {} with revision {} of its functions, "
-                           "expected {} with {}",
-                           schema.version, schema.functions_revision, migrations().size(),
-                           kFunctionsRevision)};
+  return base::Error{
+      base::ErrorCode::failed_precondition,
+      fmt::format("database: the schema has version {} with revision {} of its functions, "
+                  "expected {} with {}",
+                  schema.version, schema.functions_revision, migrations().size(),
+                  kFunctionsRevision)};
 }
 
 }  // namespace zkp::cluster::store::postgres

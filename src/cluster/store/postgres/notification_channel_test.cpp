@@ -8,7 +8,6 @@ namespace zkp::cluster::store::postgres {
 namespace {
 
 using task::Status;
-using testing::IsEmpty;
 
 // Collects the notifications of a store, and waits for certain ones.
 class NotificationLog {
@@ -78,9 +77,9 @@ TEST_F(NotificationChannelTest, DecodesEncodedNotifications) {
 
 TEST_F(NotificationChannelTest, SkipsInvalidNotifications) {
   const std::string id = submission().id.to_string();
-  EXPECT_THAT(decode_notifications(""), IsEmpty());
-  EXPECT_THAT(decode_notifications("?"), IsEmpty());
-  EXPECT_THAT(decode_notifications("p" + id.substr(1)), IsEmpty());
+  EXPECT_THAT(decode_notifications(""), testing::IsEmpty());
+  EXPECT_THAT(decode_notifications("?"), testing::IsEmpty());
+  EXPECT_THAT(decode_notifications("p" + id.substr(1)), testing::IsEmpty());
   EXPECT_EQ(decode_notifications("?" + id + "p" + id).size(), 1U)
       << "an unknown kind, from a newer program";
 }

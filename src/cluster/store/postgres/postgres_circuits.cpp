@@ -1,7 +1,6 @@
-#include "cluster/store/postgres/postgres_circuits.h"
-
 #include <algorithm>
 
+#include "cluster/store/postgres/parts.h"
 #include "cluster/store/postgres/postgres_key_standing.h"
 
 namespace zkp::cluster::store::postgres {

@@ -1,13 +1,7 @@
 #include "cluster/store/postgres/postgres_store.h"
 
 #include "cluster/store/postgres/migrations.h"
-#include "cluster/store/postgres/postgres_accounts.h"
-#include "cluster/store/postgres/postgres_circuits.h"
-#include "cluster/store/postgres/postgres_clock.h"
-#include "cluster/store/postgres/postgres_results.h"
-#include "cluster/store/postgres/postgres_tasks.h"
-#include "cluster/store/postgres/postgres_uploads.h"
-#include "cluster/store/postgres/postgres_webhooks.h"
+#include "cluster/store/postgres/parts.h"
 
 namespace zkp::cluster::store {
 namespace postgres {

@@ -1,12 +1,11 @@
-#include "cluster/store/postgres/postgres_tasks.h"
-
 #include <algorithm>
 #include <array>
 
 #include "cluster/store/postgres/activity.h"
+#include "cluster/store/postgres/parts.h"
 #include "cluster/store/postgres/submissions.h"
+#include "cluster/store/row.h"
 #include "cluster/store/search.h"
-#include "cluster/store/stored_stages.h"
 
 namespace zkp::cluster::store::postgres {
 namespace {

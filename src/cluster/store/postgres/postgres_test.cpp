@@ -10,8 +10,6 @@ namespace zkp::cluster::store::postgres {
 namespace {
 
 using base::ErrorCode;
-using task::Status;
-using testing::HasSubstr;
 using testing::IsEmpty;
 using namespace std::chrono_literals;
 
@@ -61,7 +59,7 @@ TEST_F(PostgresTest, ANewTermEndsTheTransitionsOfTheOldOne) {
   std::jthread starting([&] { late.emplace(start_one(*old_store, kOld, id, {1}, now_)); });
   EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   ok(new_store->take_leadership(kNew));
-  const Status status_then = ok(new_store->tasks().find(id)).status;
+  const task::Status status_then = ok(new_store->tasks().find(id)).status;
   run(*outsider_, "ROLLBACK");
   starting.join();
   EXPECT_EQ(ok(new_store->tasks().find(id)).status, status_then);
@@ -259,7 +257,7 @@ TEST_F(PostgresTest, ASubmissionDuringFailCircuitMakesTheCircuitWantedAgain) {
   EXPECT_TRUE(base::eventually([&] { return somebody_waits(); }));
   run(*leader, "COMMIT");
   submitting.join();
-  EXPECT_EQ(ok(store->tasks().find(late.id)).status, Status::pending);
+  EXPECT_EQ(ok(store->tasks().find(late.id)).status, task::Status::pending);
   EXPECT_EQ(ok(store->circuits().wanted_circuits()).size(), 1U);
 }
 
@@ -396,7 +394,7 @@ TEST_F(PostgresTest, AReopenedStoreHasTheSameContent) {
   }
   const auto store = open();
   EXPECT_EQ(ok(store->last_term()), kOld);
-  EXPECT_EQ(ok(store->tasks().find(waiting.id)).status, Status::pending);
+  EXPECT_EQ(ok(store->tasks().find(waiting.id)).status, task::Status::pending);
   EXPECT_EQ(ok(store->tasks().sealed_inputs(waiting.id)), waiting.sealed_inputs);
 }
 

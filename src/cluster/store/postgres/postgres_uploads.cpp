@@ -1,4 +1,4 @@
-#include "cluster/store/postgres/postgres_uploads.h"
+#include "cluster/store/postgres/parts.h"
 
 namespace zkp::cluster::store::postgres {
 namespace {

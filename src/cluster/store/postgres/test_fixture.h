@@ -1,6 +1,7 @@
 #pragma once
 
 #include <deque>
+#include <memory>
 #include <string>
 
 #include <gmock/gmock.h>
@@ -8,10 +9,43 @@
 
 #include "base/test_timeout.h"
 #include "cluster/store/postgres/postgres_store.h"
-#include "cluster/store/postgres/test_environment.h"
+#include "cluster/store/postgres/test_server.h"
 #include "cluster/store/testing/test_claims.h"
 
 namespace zkp::cluster::store::postgres {
+
+// Starts one PostgreSQL server for all tests of a program. Skips the tests if PostgreSQL is not
+// installed. It is enough to include this header.
+class ServerEnvironment final : public testing::Environment {
+ public:
+  void SetUp() override {
+    auto started = TestServer::start({});
+    if (started) {
+      server_ = *std::move(started);
+    } else if (started.error().code == base::ErrorCode::unavailable) {
+      GTEST_SKIP() << started.error().message;
+    } else {
+      FAIL() << started.error().message;
+    }
+  }
+  void TearDown() override { server_.reset(); }
+
+  [[nodiscard]] TestServer& server() const {
+    ZKP_ASSERT(server_ != nullptr);
+    return *server_;
+  }
+
+ private:
+  std::unique_ptr<TestServer> server_;
+};
+
+// GoogleTest owns the environment.
+inline const auto* const kEnvironment =
+    static_cast<const ServerEnvironment*>(testing::AddGlobalTestEnvironment(new ServerEnvironment));
+
+inline TestServer& server() { return kEnvironment->server(); }
+// Creates a database with the current schema, for one test.
+inline PostgresOptions new_database() { return server().options(server().make_database()); }
 
 // Creates a database for each test, opens stores that share it, and runs SQL on it.
 class PostgresTest : public testing::Test {

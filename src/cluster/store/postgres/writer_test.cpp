@@ -6,7 +6,6 @@ namespace zkp::cluster::store::postgres {
 namespace {
 
 using base::ErrorCode;
-using testing::HasSubstr;
 
 constexpr PgQuery kInsert{"insert", "INSERT INTO numbers VALUES ($1) RETURNING number"};
 // Counts its tries, and takes the advisory locks 2, 1 and 3 in this order.
@@ -181,7 +180,7 @@ TEST_F(WriterTest, CallsFailQuicklyWithoutAServer) {
   for (int i = 0; i < 3; ++i) {
     const auto result = writer.run({&kGate, {}});
     EXPECT_EQ(code_of(result), ErrorCode::unavailable);
-    EXPECT_THAT(result.error().message, Not(HasSubstr("secret")));
+    EXPECT_THAT(result.error().message, Not(testing::HasSubstr("secret")));
   }
   EXPECT_LT(std::chrono::steady_clock::now() - start, std::chrono::seconds(10));
 }

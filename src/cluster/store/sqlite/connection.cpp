@@ -5,7 +5,6 @@
 namespace zkp::cluster::store::sqlite {
 namespace {
 
-using base::Error;
 using base::ErrorCode;
 
 ErrorCode code_of(int sqlite_code) {
@@ -53,8 +52,8 @@ base::Result<std::unique_ptr<DbConnection>> DbConnection::open(const std::filesy
   const int code = sqlite3_open_v2(file.c_str(), &handle, flags, nullptr);
   std::unique_ptr<DbConnection> connection(new DbConnection(handle));
   if (code != SQLITE_OK) {
-    return Error{code_of(code),
-                 fmt::format("database {}: {}", file.native(), sqlite3_errstr(code))};
+    return base::Error{code_of(code),
+                       fmt::format("database {}: {}", file.native(), sqlite3_errstr(code))};
   }
   sqlite3_busy_timeout(handle, kBusyTimeoutMs);
   ZKP_CHECK(connection->execute(writes ? kWriterSettings : kReaderSettings));
@@ -84,7 +83,7 @@ base::Status DbConnection::empty_log() {
   return status;
 }
 
-Error DbConnection::last_error() const {
+base::Error DbConnection::last_error() const {
   const int code = sqlite3_errcode(handle());
   return base::Error{code_of(code), fmt::format("database: {}", sqlite3_errmsg(handle())),
                      code == SQLITE_FULL ? base::Reason::database_failed : base::Reason::none}

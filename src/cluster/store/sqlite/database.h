@@ -63,9 +63,4 @@ class Database {
   virtual base::Status commit(Writer::Operation operation) = 0;
 };
 
-// REQUIRES: the database has the current schema.
-std::unique_ptr<Store> make_store(std::unique_ptr<Database> database);
-// REQUIRES: the store was made by make_store().
-Database& database_of(Store& store);
-
 }  // namespace zkp::cluster::store::sqlite

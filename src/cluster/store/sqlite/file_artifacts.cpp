@@ -14,7 +14,6 @@
 namespace zkp::cluster::store {
 namespace {
 
-using base::Error;
 using base::ErrorCode;
 using std::filesystem::path;
 
@@ -26,7 +25,7 @@ bool is_digest(std::string_view name) {
          std::ranges::all_of(name.substr(kPrefix.size()), is_digit);
 }
 
-Error failed(const path& file, const std::error_code& error) {
+base::Error failed(const path& file, const std::error_code& error) {
   return {ErrorCode::unavailable, fmt::format("{}: {}", file.native(), error.message())};
 }
 
@@ -139,7 +138,7 @@ class FileArtifacts final : public ArtifactStore {
     base::Bytes piece(std::min<std::uint64_t>(max, rest));
     ZKP_TRY(const std::size_t size, file.read(offset, piece));
     if (size == piece.size()) return piece;
-    return Error{ErrorCode::data_loss, digest + ": the file became shorter"};
+    return base::Error{ErrorCode::data_loss, digest + ": the file became shorter"};
   }
 
  private:
@@ -171,7 +170,7 @@ class FileArtifacts final : public ArtifactStore {
   [[nodiscard]] path path_of(const std::string& digest) const {
     return folder_ / digest.substr(kPrefix.size());
   }
-  static Error not_found(const std::string& digest) {
+  static base::Error not_found(const std::string& digest) {
     return {ErrorCode::not_found, fmt::format("there is no artifact {}", digest)};
   }
 

@@ -8,9 +8,6 @@
 namespace zkp::cluster::store::sqlite {
 namespace {
 
-using base::Error;
-using base::ErrorCode;
-
 // The numbers of migrations in releases 1 and 2. Release 1 had other texts, and stored no digest.
 constexpr std::size_t kFormat1Version = 2, kFormat2Version = 3;
 
@@ -35,10 +32,11 @@ base::Status run_missing(DbConnection& connection) {
   ZKP_TRY(std::size_t version, version_of(connection));
   ZKP_TRY(const std::uint64_t id, connection.number("PRAGMA application_id"));
   if (version > migrations().size()) {
-    return Error{ErrorCode::failed_precondition,
-                 fmt::format("database: the schema has version {}, expected at most {}; use a "
-                             "newer program",
-                             version, migrations().size())};
+    return base::Error{
+        base::ErrorCode::failed_precondition,
+        fmt::format("database: the schema has version {}, expected at most {}; use a "
+                    "newer program",
+                    version, migrations().size())};
   }
   if (version == kFormat1Version && id == 0) {
     base::log_info("Converting the database from format 1");
@@ -66,9 +64,9 @@ base::Status migrate(DbConnection& connection) {
 base::Status check_version(DbConnection& connection) {
   ZKP_TRY(const std::size_t version, version_of(connection));
   if (version == migrations().size()) return {};
-  return Error{ErrorCode::failed_precondition,
-               fmt::format("database: the schema has version {}, expected {}", version,
-                           migrations().size())};
+  return base::Error{base::ErrorCode::failed_precondition,
+                     fmt::format("database: the schema has version {}, expected {}", version,
+                                 migrations().size())};
 }
 
 }  // namespace zkp::cluster::store::sqlite

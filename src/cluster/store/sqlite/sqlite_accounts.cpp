@@ -1,5 +1,7 @@
 #include "cluster/store/sqlite/sqlite_accounts.h"
 
+#include "cluster/store/sqlite/parts.h"
+
 namespace zkp::cluster::store::sqlite {
 namespace {
 

@@ -2,11 +2,8 @@
 
 #include "cluster/store/sqlite/database.h"
 
-// SQLite's implementation of AccountStore, and the steps that other writes take in its tables.
+// What other parts of the store do in the tables of SQLite's AccountStore.
 namespace zkp::cluster::store::sqlite {
-
-// REQUIRES: the database outlives the result.
-std::unique_ptr<AccountStore> make_accounts(Database& database);
 
 base::Status log_change(DbConnection& connection, const AuditEntry& entry);
 // REQUIRES: the task has just ended.

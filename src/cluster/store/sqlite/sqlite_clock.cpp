@@ -1,4 +1,4 @@
-#include "cluster/store/sqlite/sqlite_clock.h"
+#include "cluster/store/sqlite/parts.h"
 
 namespace zkp::cluster::store::sqlite {
 namespace {

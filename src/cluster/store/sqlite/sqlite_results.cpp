@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "cluster/store/sqlite/parts.h"
+
 namespace zkp::cluster::store::sqlite {
 namespace {
 

@@ -2,11 +2,8 @@
 
 #include "cluster/store/sqlite/database.h"
 
-// SQLite's implementation of ResultStore.
+// What other parts of the store do in the tables of SQLite's ResultStore.
 namespace zkp::cluster::store::sqlite {
-
-// REQUIRES: the database outlives the result.
-std::unique_ptr<ResultStore> make_results(Database& database);
 
 // Appends a task to its project's stream. REQUIRES: the task has just ended.
 base::Status append_result(DbConnection& connection, const task::Task& task);

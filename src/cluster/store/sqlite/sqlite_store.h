@@ -27,4 +27,12 @@ inline constexpr const char* kArtifactsFolder = "artifacts";
 [[nodiscard]] base::Result<std::unique_ptr<Store>> open_sqlite_store_without_lock(
     const std::filesystem::path& folder);
 
+namespace sqlite {
+class Database;
+// REQUIRES: the database has the current schema.
+std::unique_ptr<Store> make_store(std::unique_ptr<Database> database);
+// REQUIRES: the store was made by make_store().
+Database& database_of(Store& store);
+}  // namespace sqlite
+
 }  // namespace zkp::cluster::store

@@ -1,8 +1,6 @@
-#include "cluster/store/sqlite/sqlite_tasks.h"
-
 #include <algorithm>
 
-#include "cluster/store/sqlite/plain_keys.h"
+#include "cluster/store/sqlite/parts.h"
 #include "cluster/store/sqlite/search.h"
 #include "cluster/store/sqlite/submissions.h"
 #include "cluster/store/sqlite/transitions.h"

@@ -15,7 +15,6 @@
 namespace zkp::cluster::store {
 namespace {
 
-using sqlite::DbConnection;
 using sqlite::Query;
 
 const Driver kSqlite{"sqlite",
@@ -46,8 +45,8 @@ class SqliteTest : public testing::Test {
     return submission;
   }
   // Opens a separate connection to the database file, as SQLite's command-line tool would.
-  [[nodiscard]] std::unique_ptr<DbConnection> outsider() const {
-    return DbConnection::open(file(), DbConnection::Mode::write).value();
+  [[nodiscard]] std::unique_ptr<sqlite::DbConnection> outsider() const {
+    return sqlite::DbConnection::open(file(), sqlite::DbConnection::Mode::write).value();
   }
 
   base::SeededRandom random_{1};

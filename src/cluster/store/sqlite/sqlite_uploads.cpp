@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/store/sqlite/parts.h"
 #include "cluster/store/sqlite/sqlite_circuits.h"
 
 namespace zkp::cluster::store::sqlite {

@@ -2,11 +2,8 @@
 
 #include "cluster/store/sqlite/database.h"
 
-// SQLite's implementation of UploadStore, and the queries that other writes make in its table.
+// What other parts of the store do in the tables of SQLite's UploadStore.
 namespace zkp::cluster::store::sqlite {
-
-// REQUIRES: the database outlives the result.
-std::unique_ptr<UploadStore> make_uploads(Database& database);
 
 // Fails with not_found if the upload does not exist.
 base::Result<Upload> find_upload(DbConnection& connection, const TaskId& id);

@@ -1,5 +1,4 @@
-#include "cluster/store/sqlite/sqlite_webhooks.h"
-
+#include "cluster/store/sqlite/parts.h"
 #include "cluster/store/sqlite/sqlite_accounts.h"
 
 namespace zkp::cluster::store::sqlite {

@@ -15,4 +15,9 @@ base::Result<AdmissionState> admission_state(DbConnection& connection, const Pro
                                              const std::vector<std::string>& idempotency_keys);
 base::Result<std::uint64_t> count_pending(DbConnection& connection, const ProjectId& project);
 
+// Implements TaskStore::hash_keys() and hash_next_keys(). REQUIRES: a transaction is open.
+base::Status hash_keys(DbConnection& connection, const ProjectId& project,
+                       const std::vector<std::string>& plain_keys);
+base::Result<bool> hash_next_keys(DbConnection& connection, std::size_t limit);
+
 }  // namespace zkp::cluster::store::sqlite

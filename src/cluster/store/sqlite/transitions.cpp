@@ -1,9 +1,9 @@
 #include "cluster/store/sqlite/transitions.h"
 
+#include "cluster/store/row.h"
 #include "cluster/store/sqlite/sqlite_accounts.h"
-#include "cluster/store/sqlite/sqlite_circuits.h"
 #include "cluster/store/sqlite/sqlite_results.h"
-#include "cluster/store/stored_stages.h"
+#include "cluster/store/sqlite/versions.h"
 
 namespace zkp::cluster::store::sqlite {
 namespace {

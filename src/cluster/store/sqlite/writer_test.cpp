@@ -11,7 +11,6 @@
 namespace zkp::cluster::store::sqlite {
 namespace {
 
-using base::Error;
 using base::ErrorCode;
 using base::Status;
 
@@ -82,7 +81,7 @@ TEST_F(WriterTest, UndoesOnlyTheFailedOperation) {
       writer_->run([](DbConnection& connection, Notifications& notifications) -> Status {
         notifications.push_back({});
         EXPECT_TRUE(connection.run("INSERT INTO numbers VALUES (2)").ok());
-        return Error{ErrorCode::conflict, "no"};
+        return base::Error{ErrorCode::conflict, "no"};
       });
   EXPECT_EQ(failed.error().code, ErrorCode::conflict);
   EXPECT_EQ(failed.error().message, "no");
@@ -98,7 +97,7 @@ TEST_F(WriterTest, AFailedTransactionFailsAllOperations) {
         notifications.push_back({});
         EXPECT_TRUE(connection.run("INSERT INTO numbers VALUES (1)").ok());
         EXPECT_TRUE(connection.execute("ROLLBACK").ok());
-        return Error{ErrorCode::unavailable, "the disk is full"};
+        return base::Error{ErrorCode::unavailable, "the disk is full"};
       });
   EXPECT_EQ(lost.error().code, ErrorCode::unavailable);
   EXPECT_EQ(notifications_, 0U);

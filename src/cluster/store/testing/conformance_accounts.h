@@ -7,12 +7,9 @@
 // Tests for batches, the deletion of circuits, usage and the backlog.
 namespace zkp::cluster::store::accounts_conformance {
 
-using base::ErrorCode;
 using std::chrono::days;
 using std::chrono::milliseconds;
-using testing::ElementsAre;
 using testing::HasSubstr;
-using testing::IsEmpty;
 
 // Describes each result as "new", as "earlier", or by the beginning of its error.
 inline std::vector<std::string> words_of(const std::vector<base::Result<Submitted>>& results) {

@@ -7,11 +7,7 @@
 // Tests for built-in and registered circuits.
 namespace zkp::cluster::store {
 
-using base::ErrorCode;
 using statement::Timing;
-using task::Status;
-using testing::ElementsAre;
-using testing::IsEmpty;
 
 inline std::vector<std::string> names_of(const std::vector<Circuit>& circuits) {
   std::vector<std::string> names;

@@ -17,6 +17,11 @@
 // The fixture of the conformance tests: a new store, and functions for common steps.
 namespace zkp::cluster::store {
 
+using base::ErrorCode;
+using task::Status;
+using testing::ElementsAre;
+using testing::IsEmpty;
+
 struct Driver {
   std::string name;
   // Opens an empty store. `folder` is empty, and is removed after the store is closed.

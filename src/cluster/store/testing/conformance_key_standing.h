@@ -1,6 +1,6 @@
 #pragma once
 
-#include "cluster/store/request_identity.h"
+#include "cluster/store/tasks.h"
 #include "cluster/store/testing/conformance_circuits.h"
 
 // Tests for the labels and revocations of keys.

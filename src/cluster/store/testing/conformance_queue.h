@@ -8,10 +8,6 @@
 namespace zkp::cluster::store {
 
 using namespace std::chrono_literals;
-using base::ErrorCode;
-using task::Status;
-using testing::ElementsAre;
-using testing::IsEmpty;
 
 TEST_P(StoreConformance, SubmitStoresTheTask) {
   Submission wanted = submission("merkle_tree/3,2");

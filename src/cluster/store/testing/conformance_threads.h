@@ -10,8 +10,6 @@
 // Tests for concurrent calls and for notifications.
 namespace zkp::cluster::store {
 
-using task::Status;
-
 class NotificationLog {
  public:
   void add(const Notification& notification) {

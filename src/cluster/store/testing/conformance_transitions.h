@@ -6,9 +6,6 @@
 namespace zkp::cluster::store {
 
 using namespace std::chrono_literals;
-using base::ErrorCode;
-using task::Status;
-using testing::IsEmpty;
 
 TEST_P(StoreConformance, AnAttemptCompletesItsTask) {
   const TaskId id = claimed_task();

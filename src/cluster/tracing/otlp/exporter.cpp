@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "base/log/log.h"
 #include "base/pause.h"
 
 namespace zkp::cluster::tracing::otlp {
@@ -13,6 +14,26 @@ namespace {
 constexpr base::Duration kMaxBackOff = std::chrono::seconds(30);
 
 }  // namespace
+
+LossLog::~LossLog() {
+  if (count_ > 0) write();
+}
+
+void LossLog::add(std::size_t count, std::string_view cause) {
+  if (count == 0) return;
+  const std::lock_guard lock(mutex_);
+  count_ += count;
+  last_cause_ = cause;
+  const auto now = std::chrono::steady_clock::now();
+  if (written_at_ && now - *written_at_ < std::chrono::minutes(1)) return;
+  written_at_ = now;
+  write();
+}
+
+void LossLog::write() {
+  base::log_warning(base::LogFields{{"count", count_}}, "{}: {}", what_, last_cause_);
+  count_ = 0;
+}
 
 Exporter::Exporter(const Settings& settings, std::unique_ptr<SpanTransport> transport,
                    base::Random& random, ExporterTiming timing)

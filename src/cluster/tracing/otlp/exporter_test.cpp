@@ -9,8 +9,6 @@ namespace zkp::cluster::tracing::otlp::exporter_test {
 namespace {
 
 using namespace std::chrono_literals;
-using testing::ElementsAre;
-using testing::HasSubstr;
 using testing::SizeIs;
 
 class SpanExporter : public testing::Test {
@@ -42,7 +40,7 @@ TEST_F(SpanExporter, SendsFullBatchesAtOnceAndTheRestAtItsEnd) {
   add(9);
   ASSERT_TRUE(collector_.gets(2));
   EXPECT_EQ(stop(), "");
-  EXPECT_THAT(collector_.batches(), ElementsAre(SizeIs(4), SizeIs(4), SizeIs(1)));
+  EXPECT_THAT(collector_.batches(), testing::ElementsAre(SizeIs(4), SizeIs(4), SizeIs(1)));
 }
 
 TEST_F(SpanExporter, SendsASmallBatchAfterTheDelay) {
@@ -79,9 +77,9 @@ TEST_F(SpanExporter, WaitsAsLongAsTheCollectorAsksAndGivesUpAfterTheTimeout) {
   start();
   const auto before = std::chrono::steady_clock::now();
   add(5);
-  EXPECT_THAT(stop(), HasSubstr("Spans were dropped: http://c: busy count=4"));
+  EXPECT_THAT(stop(), testing::HasSubstr("Spans were dropped: http://c: busy count=4"));
   EXPECT_GE(std::chrono::steady_clock::now() - before, 50ms);
-  EXPECT_THAT(collector_.batches(), ElementsAre(SizeIs(4), SizeIs(1)));
+  EXPECT_THAT(collector_.batches(), testing::ElementsAre(SizeIs(4), SizeIs(1)));
 }
 
 TEST_F(SpanExporter, NeitherBlocksNorGrowsWhileTheCollectorHangs) {
@@ -101,7 +99,7 @@ TEST_F(SpanExporter, EndsDuringAPause) {
   start(1ms);
   add(4);
   ASSERT_TRUE(collector_.gets(1));
-  EXPECT_THAT(stop(), HasSubstr("count=4"));
+  EXPECT_THAT(stop(), testing::HasSubstr("count=4"));
 }
 
 }  // namespace

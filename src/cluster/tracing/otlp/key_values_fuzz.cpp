@@ -2,8 +2,8 @@
 
 #include "base/control_characters.h"
 #include "base/hex.h"
-#include "cluster/tracing/otlp/endpoint.h"
 #include "cluster/tracing/otlp/key_values.h"
+#include "cluster/tracing/otlp/settings.h"
 
 // Fuzzes the parsers for the lists of attributes and headers, and for endpoints.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -4,17 +4,31 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "base/secret.h"
 #include "base/time.h"
-#include "cluster/tracing/otlp/endpoint.h"
-#include "cluster/tracing/otlp/sampler.h"
 #include "cluster/tracing/otlp/span.h"
 
 // Reads OpenTelemetry's environment variables
 // (https://opentelemetry.io/docs/specs/otel/configuration/sdk-environment-variables/).
 namespace zkp::cluster::tracing::otlp {
+
+// The address of a collector. Errors do not quote an address, because it can contain a secret.
+struct CollectorUrl {
+  std::string target;  // The URL for libcurl, or the target for gRPC.
+  std::string origin;  // The address for logs, which has no path and no query.
+  bool has_tls = false;
+};
+
+// Parses an http:// or https:// URL. If it is a base URL for all signals, /v1/traces is appended.
+base::Result<CollectorUrl> parse_http_endpoint(std::string_view text, bool is_base);
+
+// Parses such a URL, whose path is ignored, or a target of gRPC such as "collector:4317". Only the
+// latter depends on `is_insecure`.
+base::Result<CollectorUrl> parse_grpc_endpoint(std::string_view text, bool is_insecure);
 
 enum class Protocol : std::uint8_t { http_protobuf, http_json, grpc };
 const char* name_of(Protocol protocol);

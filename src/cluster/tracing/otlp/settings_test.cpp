@@ -16,7 +16,6 @@ using namespace std::chrono_literals;
 using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;
-using testing::IsEmpty;
 using testing::Not;
 
 const std::string kOtlp = "OTEL_EXPORTER_OTLP_";
@@ -54,7 +53,7 @@ TEST_F(OtelSettings, AreOffWithoutAnEndpointOrTheExporter) {
   EXPECT_TRUE(is_on({{kOtlp + "TRACES_ENDPOINT", url}}));
   EXPECT_FALSE(is_on({{kOtlp + "ENDPOINT", url}, {"OTEL_SDK_DISABLED", "TRUE"}}));
   EXPECT_FALSE(is_on({{kOtlp + "ENDPOINT", url}, {"OTEL_TRACES_EXPORTER", "none"}}));
-  EXPECT_THAT(warnings_, IsEmpty());
+  EXPECT_THAT(warnings_, testing::IsEmpty());
   EXPECT_TRUE(is_on({{kOtlp + "ENDPOINT", url}, {"OTEL_SDK_DISABLED", "1"}}));
   EXPECT_THAT(warnings_, ElementsAre(HasSubstr("OTEL_SDK_DISABLED")));
   EXPECT_FALSE(is_on({{kOtlp + "ENDPOINT", url}, {"OTEL_TRACES_EXPORTER", "zipkin"}}));
@@ -70,7 +69,7 @@ TEST_F(OtelSettings, HaveTheDefaultsOfTheSpecification) {
   EXPECT_EQ(settings.batch_delay, 5s);
   EXPECT_FALSE(settings.uses_gzip);
   EXPECT_EQ(with({{kOtlp + "PROTOCOL", "grpc"}}).endpoint.target, "dns:///localhost:4317");
-  EXPECT_THAT(warnings_, IsEmpty());
+  EXPECT_THAT(warnings_, testing::IsEmpty());
 }
 
 TEST_F(OtelSettings, AppendThePathOnlyToTheEndpointForAllSignals) {

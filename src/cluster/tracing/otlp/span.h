@@ -2,7 +2,9 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 
 #include "base/time.h"
@@ -27,6 +29,17 @@ struct Span {
   Attributes attributes;
   std::string error;  // The kind of failure, or empty if the operation has not failed.
   friend bool operator==(const Span&, const Span&) = default;
+};
+
+// Decides which traces are exported. The default is the specification's parentbased_always_on.
+struct Sampler {
+  bool follows_parent = true;  // If a span has a parent, the parent's decision counts.
+  double ratio = 1;            // The fraction of the other traces that is exported, from 0 to 1.
+
+  // `is_parent_sampled` is nullopt for a root span. The same arguments give the same result in
+  // every process. REQUIRES: trace_id has 32 hexadecimal digits.
+  [[nodiscard]] bool samples(std::string_view trace_id,
+                             std::optional<bool> is_parent_sampled) const;
 };
 
 }  // namespace zkp::cluster::tracing::otlp

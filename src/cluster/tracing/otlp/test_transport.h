@@ -6,7 +6,7 @@
 #include <sstream>
 #include <vector>
 
-#include "base/log/log_to_stream.h"
+#include "base/log/log.h"
 #include "base/pause.h"
 #include "base/test_timeout.h"
 #include "cluster/tracing/otlp/transport.h"

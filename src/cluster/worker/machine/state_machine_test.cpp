@@ -9,7 +9,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using std::chrono::milliseconds;
-using testing::ElementsAre;
 
 const AttemptRef kFirst = test_ref(1), kSecond = test_ref(2), kThird = test_ref(3);
 const Success kProof{{.proof_json = "proof", .public_signals_json = "[]"}};
@@ -36,7 +35,7 @@ TEST_F(WorkerStateTest, AResultThatIsAcknowledgedSoonNeverTouchesTheDisk) {
   EXPECT_EQ(shell.effects(), "start t1#1; send started t1#1");
   shell.end(kFirst, kProof);
   EXPECT_EQ(shell.effects(), "send proof of t1#1");
-  EXPECT_THAT(finished(), ElementsAre(kFirst));
+  EXPECT_THAT(finished(), testing::ElementsAre(kFirst));
   EXPECT_FALSE(shell.machine.is_idle());
   shell.feed(Acknowledged{kFirst});
   EXPECT_EQ(shell.effects(), "");
@@ -106,7 +105,7 @@ TEST_F(WorkerStateTest, AnIdleWorkerNoticesThatItsDiskIsSlowOrHangs) {
 
 TEST_F(WorkerStateTest, OnlyAnAttemptThatWaitsIsReturned) {
   for (const AttemptRef& ref : {kFirst, kSecond, kThird}) shell.assign(ref);
-  EXPECT_THAT(shell.machine.hello({}).queued, ElementsAre(kSecond, kThird));
+  EXPECT_THAT(shell.machine.hello({}).queued, testing::ElementsAre(kSecond, kThird));
   shell.effects();
   shell.feed(Recalled{kFirst});
   shell.feed(Recalled{kSecond});
@@ -186,7 +185,7 @@ TEST_F(WorkerStateTest, EachLeaderGetsTheResultsThatNobodyAcknowledged) {
   EXPECT_EQ(shell.effects(), "send proof of t1#1");
 
   shell.restart();
-  EXPECT_THAT(finished(), ElementsAre(kFirst));
+  EXPECT_THAT(finished(), testing::ElementsAre(kFirst));
   welcome();
   EXPECT_EQ(shell.effects(), "send proof of t1#1");
   EXPECT_EQ(std::get<task::AttemptSucceeded>(shell.sent.at(0)).proof, kProof.proof);

@@ -2,12 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <fcntl.h>
 #include <iterator>
 #include <unistd.h>
 
-#include <arpa/inet.h>
 #include <fmt/format.h>
 #include <openssl/crypto.h>
 #include <sys/prctl.h>
@@ -16,36 +14,24 @@
 #include "base/log/log.h"
 #include "base/os/folder.h"
 #include "base/pause.h"
+#include "base/text/host.h"
 #include "cluster/worker/sandbox/landlock.h"
 #include "cluster/worker/sandbox/system_calls.h"
 
 namespace zkp::cluster::worker {
 namespace {
 
-using base::ErrorCode;
 using std::filesystem::path;
 
-struct PeerPort {
-  std::uint16_t port = 0;
-  bool has_name = false;  // The host is a name, not an IP address.
-};
-
-base::Result<PeerPort> read_endpoint(const std::string& address) {
-  const std::size_t colon = std::min(address.rfind(':'), address.size());
-  std::string host = address.substr(0, colon);
-  if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-  PeerPort endpoint;
-  const char* const end = address.data() + address.size();
-  const char* const digits = std::min(address.data() + colon + 1, end);
-  const auto [stopped, fault] = std::from_chars(digits, end, endpoint.port);
-  if (host.empty() || fault != std::errc() || stopped != end) {
-    return base::Error{ErrorCode::invalid_argument,
+base::Result<base::HostPort> read_endpoint(const std::string& address) {
+  const std::size_t start = address.rfind('/') + 1;  // gRPC also takes dns:///HOST:PORT.
+  auto endpoint = base::parse_host_port(std::string_view(address).substr(start));
+  if (!endpoint) {
+    return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("expected HOST:PORT, got '{}'", address)};
   }
-  in6_addr ignored{};
-  endpoint.has_name = inet_pton(AF_INET, host.c_str(), &ignored) != 1 &&
-                      inet_pton(AF_INET6, host.c_str(), &ignored) != 1;
-  return endpoint;
+  endpoint->is_name |= start > 0;
+  return *std::move(endpoint);
 }
 
 base::Status check_threads() {
@@ -53,7 +39,7 @@ base::Status check_threads() {
   const std::filesystem::directory_iterator threads("/proc/self/task", hidden);
   const auto count = std::distance(begin(threads), end(threads));
   if (::gettid() != ::getpid() || count <= 1) return {};
-  return base::Error{ErrorCode::internal,
+  return base::Error{base::ErrorCode::internal,
                      fmt::format("sandbox: expected a process with one thread, got {}", count)};
 }
 
@@ -119,15 +105,15 @@ std::vector<path> files_for_names() {
 
 base::Status enter_sandbox(const Needs& needs) {
   ZKP_CHECK(check_threads());
-  ZKP_TRY(const PeerPort listen, read_endpoint(needs.listen));
-  bool has_names = listen.has_name;
+  ZKP_TRY(const base::HostPort listen, read_endpoint(needs.listen));
+  bool has_names = listen.is_name;
   AllowedPaths access{.writable = needs.folder, .readable = {}, .listen_port = listen.port};
   std::ranges::copy(kReadByLibraries, std::back_inserter(access.readable));
   std::ranges::copy(needs.readable, std::back_inserter(access.readable));
   for (const std::string& peer : needs.peers) {
-    ZKP_TRY(const PeerPort endpoint, read_endpoint(peer));
+    ZKP_TRY(const base::HostPort endpoint, read_endpoint(peer));
     access.connect_ports.push_back(endpoint.port);
-    has_names |= endpoint.has_name;
+    has_names |= endpoint.is_name;
   }
   if (has_names) std::ranges::copy(files_for_names(), std::back_inserter(access.readable));
   ZKP_CHECK(base::make_folder(needs.folder));
@@ -180,9 +166,9 @@ bool allows(const Needs& needs, const std::string& address) {
     const auto endpoint = read_endpoint(peer);
     if (!endpoint.ok()) continue;
     has_port |= wanted.ok() && endpoint->port == wanted->port;
-    has_names |= endpoint->has_name;
+    has_names |= endpoint->is_name;
   }
-  return has_port && (has_names || !wanted->has_name);
+  return has_port && (has_names || !wanted->is_name);
 }
 
 }  // namespace zkp::cluster::worker

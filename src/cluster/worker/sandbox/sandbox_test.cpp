@@ -25,9 +25,6 @@
 namespace zkp::cluster::worker {
 namespace {
 
-using testing::Contains;
-using testing::IsEmpty;
-
 // Stands for another program on this machine, which listens on its own port.
 class Server {
  public:
@@ -107,7 +104,7 @@ class SandboxTest : public testing::Test {
 
 TEST_F(SandboxTest, NothingElseIsWithinReach) {
   if (!landlock_.ports) GTEST_SKIP() << "this kernel is older than Linux 6.7, or has no Landlock";
-  run_in_sandbox([&] { EXPECT_THAT(escape(targets()), IsEmpty()); });
+  run_in_sandbox([&] { EXPECT_THAT(escape(targets()), testing::IsEmpty()); });
 }
 
 // Shows that these attempts can succeed. The remaining attempts need root.
@@ -137,10 +134,10 @@ TEST_F(SandboxTest, MuchIsWithinReachWithoutIt) {
                            "open a Unix socket",
                            "open a netlink socket",
                            "listen on another port"}) {
-    EXPECT_THAT(successes, Contains(what));
+    EXPECT_THAT(successes, testing::Contains(what));
   }
   for (const char* how : {"", " with Fast Open", " with UDP"}) {
-    EXPECT_THAT(successes, Contains("reach " + server_.address() + how));
+    EXPECT_THAT(successes, testing::Contains("reach " + server_.address() + how));
   }
 }
 
