@@ -99,7 +99,8 @@ const std::string* InputReader::single(const Given& given) {
 }
 
 math::Fr InputReader::element_at(const Given& given, std::size_t index) {
-  base::Result<math::Fr> element = field_element_of_text(given.values[index]);
+  base::Result<math::Fr> element =
+      field_element_of_text(given.values[index], /*is_accepted=*/purpose_ == Purpose::values);
   if (element.ok()) return *element;
   errors_.add(given.first ? pointer_to(given.pointer, *given.first + index) : given.pointer,
               element.error().message);

@@ -20,6 +20,7 @@ namespace math = prover::math;
 class InputReader {
  public:
   // Says whether the caller needs the values, or only the shape, which saves expensive work.
+  // A request is checked when its shape is read, and its values are read only after that.
   enum class Purpose : std::uint8_t { shape, values };
 
   InputReader(const CatalogueEntry& entry, const Inputs& inputs, Purpose purpose);

@@ -194,6 +194,14 @@ TEST(ElementText, RefusesOtherSpellingsOfNumbers) {
     EXPECT_TRUE(field_element_of_text(text).ok()) << text;
 }
 
+TEST(ElementText, AStoredTaskKeepsTheMeaningWithWhichItWasAccepted) {
+  const Inputs inputs = testing::positional({"123e4567"}, {});
+  EXPECT_FALSE(shape_of("test", inputs).ok());
+  const auto shape = shape_of("test", testing::positional({"1"}, {}));
+  EXPECT_EQ(public_signals_of(*shape, inputs).value().back().to_decimal(),
+            "122886134149722800283793287478935526712148566269196668764294805067186516733");
+}
+
 TEST(ElementText, RefusesNumbersThatAreNotBelowTheModulus) {
   for (const std::string& text :
        {std::string(kModulus), std::string(kModulusHex), "0x1" + std::string(64, '0'),

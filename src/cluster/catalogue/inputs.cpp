@@ -39,9 +39,9 @@ std::optional<math::Uint256> number_of_text(std::string_view text) {
   return integer ? std::optional<math::Uint256>(integer->magnitude) : std::nullopt;
 }
 
-base::Result<math::Fr> field_element_of_text(std::string_view text) {
+base::Result<math::Fr> field_element_of_text(std::string_view text, bool is_accepted) {
   const std::optional<math::Uint256> number = number_of_text(text);
-  if (!number && resembles_number(text)) {
+  if (!number && !is_accepted && resembles_number(text)) {
     return base::Error{base::ErrorCode::invalid_argument,
                        "want decimal digits, or 0x and hexadecimal digits. A number in another "
                        "spelling would be taken for a text, and hashed"};

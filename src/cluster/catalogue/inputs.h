@@ -40,7 +40,9 @@ inline constexpr std::size_t kMaxLeaves = 1024;
 // Converts text to a field element. Fails with invalid_argument for a decimal or 0x-hexadecimal
 // number that is not less than r, and for other spellings of numbers. Any other text is hashed: the
 // result is the first 31 bytes of its SHA-256 digest, read as a big-endian number.
-base::Result<prover::math::Fr> field_element_of_text(std::string_view text);
+// If a gateway has already accepted the text, it keeps the meaning that it had then, and is hashed.
+base::Result<prover::math::Fr> field_element_of_text(std::string_view text,
+                                                     bool is_accepted = false);
 
 // Parses decimal digits, or 0x and hexadecimal digits. A number that needs more than 256 bits gives
 // the largest 256-bit number. Any other text gives nothing.
