@@ -17,7 +17,7 @@ DROP TABLE release_2_terms;
 -- All workers know the timing `uniform`, so it needs no queues of its own.
 UPDATE queued_tasks SET proof_system = replace(proof_system, '+uniform', '') WHERE proof_system LIKE '%+uniform';
 
--- While this row exists, the tasks after this id can have a plain idempotency key (src/cluster/store/request_identity.h).
+-- While this row exists, the tasks after this id can have a plain idempotency key (src/cluster/store/tasks.h).
 CREATE TABLE plain_keys (only_row boolean PRIMARY KEY DEFAULT true CHECK (only_row), after_id uuid NOT NULL);
 INSERT INTO plain_keys VALUES (true, '00000000-0000-0000-0000-000000000000');
 

@@ -1,4 +1,4 @@
--- While this row exists, the tasks after this id can have a plain idempotency key (src/cluster/store/request_identity.h).
+-- While this row exists, the tasks after this id can have a plain idempotency key (src/cluster/store/tasks.h).
 CREATE TABLE plain_keys (only_row INTEGER PRIMARY KEY CHECK (only_row = 1), after_id TEXT NOT NULL) STRICT;
 INSERT INTO plain_keys VALUES (1, '');
 
