@@ -18,9 +18,8 @@ inline std::int64_t to_unix_ms(Time time) { return time.time_since_epoch().count
 inline Time from_unix_ms(std::int64_t ms) { return Time(Duration(ms)); }
 
 // Formats the time as RFC 3339 in UTC with milliseconds, such as 2026-11-23T20:21:20.123Z.
+// text/rfc3339.h parses times.
 std::string to_rfc3339(Time time);
-// Fails with invalid_argument for any text that to_rfc3339() cannot return.
-Result<Time> parse_rfc3339(const std::string& text);
 
 // Functions take a Clock, so that a simulation can control the time. Clocks are thread-safe.
 class Clock {

@@ -18,18 +18,6 @@ TEST(Time, IsWrittenWithAYearOfFourDigits) {
   EXPECT_EQ(to_rfc3339(Time::min()), "0000-01-01T00:00:00.000Z");
 }
 
-TEST(Time, IsReadAsItIsWritten) {
-  for (const std::int64_t ms : {std::int64_t{0}, std::int64_t{951'782'400'007},
-                                std::int64_t{1'795'465'280'123}, std::int64_t{-1}}) {
-    EXPECT_EQ(parse_rfc3339(to_rfc3339(from_unix_ms(ms))).value(), from_unix_ms(ms));
-  }
-  for (const char* text : {"", "2026-11-23", "2026-11-23T20:21:20Z", "2026-11-23T20:21:20.123",
-                           "2026-02-30T00:00:00.000Z", "2026-11-23T24:00:00.000Z",
-                           "2026-11-23T20:21:20.123Z ", "2026-11-23T20:21:20.123+00:00"}) {
-    EXPECT_FALSE(parse_rfc3339(text).ok()) << text;
-  }
-}
-
 TEST(Time, MillisecondsRoundTrip) {
   for (const std::int64_t ms :
        {std::int64_t{-5}, std::int64_t{0}, std::int64_t{1'795'465'280'123}}) {

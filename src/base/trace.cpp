@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "base/hex.h"
-#include "base/trace_parent.h"
 
 namespace zkp::base {
 namespace {

@@ -2,8 +2,6 @@
 
 #include <gtest/gtest.h>
 
-#include "base/trace_parent.h"
-
 namespace zkp::base {
 namespace {
 

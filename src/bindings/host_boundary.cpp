@@ -6,7 +6,6 @@
 
 #include "base/os/process.h"
 #include "base/os/system_random.h"
-#include "files/about_file.h"
 #include "statement/canonical_signals.h"
 
 namespace zkp::bindings {
@@ -78,20 +77,6 @@ base::Result<prover::Job> default_job() {
   ZKP_TRY(const auto timing, timing_of_environment());
   return prover::Job{
       .kernels = **kernels, .random = random, .timing = timing.value_or(prover::Timing::standard)};
-}
-
-base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
-  ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
-  auto cache = std::make_unique<KeyCache>(*key);
-  ZKP_TRY(auto flaws, prover::engine::find_flaws({.zkey = file.bytes()}));
-  return HeldKey{std::move(file), std::move(key), std::move(cache), std::move(flaws)};
-}
-
-base::Result<HeldKey> HeldKey::open(const char* path, const prover::Job& job) {
-  ZKP_TRY(auto file, files::HeldFile::read(path, files::Kind::zkey));
-  ZKP_TRY_FILE(HeldKey held, path, load(std::move(file), job.threads));
-  held.cache->use_beside(path, job);
-  return held;
 }
 
 std::string text_of(const base::Error& error) {

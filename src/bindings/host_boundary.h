@@ -1,13 +1,12 @@
 #pragma once
 
-#include <memory>
 #include <new>
 #include <optional>
 #include <stdexcept>
 #include <string>
 
-#include "bindings/key_cache.h"
-#include "files/held_file.h"
+#include "prover/job.h"
+#include "prover/systems/flaws.h"
 
 // The boundary between the engine and the host: the application that has loaded the library. All
 // bindings share it. No exception may cross it, and no main() of ours has set anything up. The
@@ -52,18 +51,6 @@ base::Status check_spelling(std::string_view public_json, std::string_view lenie
 // of the environment. Fails with invalid_argument if the variable ZKP_KERNELS or ZKP_TIMING is
 // wrong, or unavailable without a generator.
 base::Result<prover::Job> default_job();
-
-// A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
-struct HeldKey {
-  static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
-  // Loads a key, and the cache in PATH.prepared if that is valid. Errors name the file.
-  static base::Result<HeldKey> open(const char* path, const prover::Job& job);
-
-  files::HeldFile file;
-  std::unique_ptr<const prover::systems::LoadedKey> key;
-  std::unique_ptr<KeyCache> cache;
-  prover::systems::Flaws flaws;
-};
 
 // Returns the error's message and its details, one on each line.
 std::string text_of(const base::Error& error);

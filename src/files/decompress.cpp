@@ -12,7 +12,6 @@
 #include <fmt/format.h>
 
 #include "base/secret.h"
-#include "files/unpack.h"
 
 namespace zkp::files {
 namespace {

@@ -5,6 +5,9 @@
 
 namespace zkp::files {
 
+// The memory limit of an xz or zstd decoder. It never needs more than the size of its output.
+inline constexpr std::uint64_t kMaxWindowBytes = std::uint64_t{1} << 28;
+
 inline bool is_compressed(Kind kind) {
   return kind == Kind::gzip || kind == Kind::zstd || kind == Kind::xz || kind == Kind::bzip2;
 }

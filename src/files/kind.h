@@ -40,7 +40,7 @@ enum class Kind : std::uint8_t {
   base64,
   witness_graph,
   unsupported_graph,
-  // These have no signature. foreign_kind.h recognises their layouts.
+  // These have no signature, and are recognised by their layouts.
   arkworks_verification_key,
   arkworks_proving_key,
   gnark_verification_key,
@@ -60,6 +60,8 @@ enum class Kind : std::uint8_t {
 inline constexpr std::size_t kHeadBytes = 4096;
 
 Kind kind_of(base::ByteView file);
+// The counts that show a proving key of arkworks can lie beyond the first bytes of its file.
+bool may_begin_arkworks_key(base::ByteView head);
 
 // Returns words for messages, such as "a proving key (.zkey)".
 std::string_view describe(Kind kind);

@@ -4,7 +4,7 @@
 
 #include "base/secret.h"
 #include "files/decompress.h"
-#include "files/foreign_kind.h"
+#include "files/kind.h"
 #include "files/text_encoding.h"
 
 namespace zkp::files {

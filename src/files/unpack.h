@@ -16,9 +16,6 @@ struct Wanted {
   std::uint64_t max_bytes;  // The maximum unpacked size. It does not apply to a plain file.
 };
 
-// The memory limit of an xz or zstd decoder. It never needs more than the size of its output.
-inline constexpr std::uint64_t kMaxWindowBytes = std::uint64_t{1} << 28;
-
 // Returns the size limit for content that is unpacked, or comes from a pipe.
 std::uint64_t max_bytes_of(Kind kind);
 

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "base/os/file_calls.h"
-#include "base/os/folder.h"
 #include "base/os/new_file.h"
 #include "files/about_file.h"
 

@@ -1,8 +1,10 @@
 #include "statement/statement.h"
 
+#include <algorithm>
 #include <charconv>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
 namespace zkp::statement {
 namespace {
@@ -98,6 +100,15 @@ base::Result<InputKind> parse_input_kind(std::string_view text) {
   }
   return Error{ErrorCode::invalid_argument,
                fmt::format("inputs: want signals, witness or share, got '{}'", text)};
+}
+
+bool are_expected(const std::string& public_signals_json, const ExpectedSignals& expected) {
+  const auto proved = nlohmann::json::parse(public_signals_json, nullptr, false);
+  const auto wanted = nlohmann::json::parse(expected.json, nullptr, false);
+  return proved.is_array() && wanted.is_array() &&
+         std::ranges::equal(proved, wanted, [](const auto& signal, const auto& want) {
+           return want.is_null() || signal == want;
+         });
 }
 
 }  // namespace zkp::statement

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "base/result.h"
@@ -27,5 +28,12 @@ inline constexpr const char* kFastestTimingNotice =
     "With the timing \"fastest\", the time of a single proof can reveal private inputs, such as "
     "the length of a message, to whoever sees how long it took. The timing \"uniform\" prevents "
     "that";
+
+// Returns what somebody is told who asks a network for Timing::fastest.
+inline std::string fastest_notice_for_network() {
+  return std::string(kFastestTimingNotice) +
+         ". Every API key of the project sees that time, as prove_ms of each task, and so do the "
+         "receivers of webhooks and traces";
+}
 
 }  // namespace zkp::statement

@@ -13,6 +13,7 @@
 #include "prover/math/msm/scale.h"
 #include "prover/math/pairing/final_exponentiation.h"
 #include "prover/math/pairing/miller_loop.h"
+#include "prover/math/pairing/pairing.h"
 #include "prover/math/pairing/subgroup.h"
 #include "prover/math/points/affine_adder.h"
 

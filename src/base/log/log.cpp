@@ -1,8 +1,10 @@
 #include "base/log/log.h"
 
 #include <algorithm>
+#include <memory>
 
 #include <nlohmann/json.hpp>
+#include <spdlog/sinks/ostream_sink.h>
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 
@@ -88,6 +90,13 @@ bool log_enabled(LogLevel level) { return spdlog::should_log(to_spdlog(level)); 
 void log_line(LogLevel level, std::string_view message, const LogFields& fields) {
   const std::string line = json_lines ? json_members(message, fields) : text_line(message, fields);
   spdlog::log(to_spdlog(level), spdlog::string_view_t(line));
+}
+
+void log_to_stream(std::ostream& stream) {
+  auto logger = std::make_shared<spdlog::logger>(
+      "simulation", std::make_shared<spdlog::sinks::ostream_sink_st>(stream));
+  logger->set_pattern("%v");
+  spdlog::set_default_logger(std::move(logger));
 }
 
 }  // namespace zkp::base

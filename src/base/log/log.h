@@ -1,6 +1,7 @@
 #pragma once
 
 #include <concepts>
+#include <iosfwd>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,10 @@ struct LogOptions {
 
 // REQUIRES: it is called once, before other threads start.
 void start_logging(const LogOptions& options);
+
+// Redirects the log to `stream`, without timestamps, because a simulation has its own clock.
+// REQUIRES: no other thread logs, and the stream outlives all logging.
+void log_to_stream(std::ostream& stream);
 
 // Says what a line is about, such as {"status", 202}. In a JSON line, each field is a member of the
 // object, so that logs can be searched for it. In a text line, the fields follow the message, as in

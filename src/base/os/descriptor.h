@@ -6,6 +6,10 @@ namespace zkp::base {
 
 inline constexpr int kStandardInput = 0, kStandardOutput = 1, kStandardError = 2;
 
+// Secrets such as keys and witnesses get the private mode. The umask applies to both modes.
+inline constexpr unsigned kPrivateFileMode = 0600;
+inline constexpr unsigned kPublicFileMode = 0644;
+
 // Owns a file descriptor and closes it. A negative number means that there is none.
 class Descriptor {
  public:

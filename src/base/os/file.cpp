@@ -88,4 +88,14 @@ MappedFile& MappedFile::operator=(MappedFile&& other) noexcept {
   return *this;
 }
 
+std::string stamp_of(const std::vector<std::filesystem::path>& files) {
+  std::string stamp;
+  for (const std::filesystem::path& file : files) {
+    const FileStatus status = status_of(file).value_or(FileStatus{});
+    stamp += fmt::format("{}.{}.{}.{} ", status.device, status.inode, status.size_bytes,
+                         status.modified.count());
+  }
+  return stamp;
+}
+
 }  // namespace zkp::base

@@ -1,9 +1,11 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <filesystem>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "base/bytes.h"
 #include "base/os/descriptor.h"
@@ -47,6 +49,9 @@ class File {
 Result<std::string> read_file(const std::filesystem::path& path,
                               std::uint64_t max_bytes = std::uint64_t{64} << 20);
 
+// Returns a text that changes whenever one of the files is written or replaced.
+std::string stamp_of(const std::vector<std::filesystem::path>& files);
+
 // Maps a file read-only for the lifetime of this object. This class is thread-safe.
 // REQUIRES: nobody truncates the file, because reading past its new end would kill the process.
 // write_file() is safe, because it replaces the file.
@@ -72,5 +77,16 @@ class MappedFile {
 
   ByteView bytes_;
 };
+
+// Returns what a reader of `whole` passes to MappedFile::evict() after it has read `piece`. That
+// includes some earlier bytes, because a page fault also maps the neighbouring pages, even evicted
+// ones: Linux maps 64 KiB around the address, and rounds that to blocks of up to 2 MiB (folios).
+// REQUIRES: `piece` is a part of `whole`.
+inline ByteView bytes_to_evict(ByteView whole, ByteView piece) {
+  constexpr std::size_t kMappedAgainBytes = (2 << 20) + (64 << 10);
+  const auto offset = static_cast<std::size_t>(piece.data() - whole.data());
+  const std::size_t earlier = std::min(offset, kMappedAgainBytes);
+  return whole.subspan(offset - earlier, earlier + piece.size());
+}
 
 }  // namespace zkp::base

@@ -15,9 +15,6 @@
 #include <sys/file.h>
 #include <sys/stat.h>
 
-#include "base/os/folder.h"
-#include "base/os/new_file.h"
-
 namespace zkp::base {
 namespace {
 

@@ -78,6 +78,17 @@ bool remove_name(const std::filesystem::path& path);
 // Creates a folder that other users can never open.
 bool create_private_folder(const std::filesystem::path& folder);
 
+// Sets the file's modification time to `age` ago, so that caches know which files are in use. Does
+// nothing if there is no such file.
+void touch(const std::filesystem::path& path, std::chrono::nanoseconds age = {});
+
+// The folder for temporary files, and the environment variable that chooses it.
+struct TemporaryPlace {
+  std::filesystem::path folder;
+  const char* variable;
+};
+TemporaryPlace temporary_place();
+
 // Flushes the entries of a folder to disk. Without this, a crash can undo a rename.
 Status sync_folder(const std::filesystem::path& folder);
 

@@ -8,9 +8,7 @@
 #include <vector>
 
 #include "base/os/file_calls.h"
-#include "base/os/folder.h"
 #include "base/os/for_windows.h"
-#include "base/os/new_file.h"
 
 namespace zkp::base {
 namespace {

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "base/os/file_calls.h"
-#include "base/os/new_file.h"
 #include "base/os/process.h"
 
 namespace zkp::base {
@@ -35,16 +34,6 @@ Status make_folder(const std::filesystem::path& folder) {
   if (!error && !create_private_folder(place)) error.assign(errno, std::generic_category());
   if (!error || std::filesystem::is_directory(place, ignored)) return {};
   return file_error(folder, "make the folder", error.default_error_condition().value());
-}
-
-Status remove_unfinished_files(const std::filesystem::path& folder) {
-  std::error_code error;
-  std::filesystem::directory_iterator file(folder, error), end;
-  for (; !error && file != end; file.increment(error)) {
-    if (file->path().extension() == kUnfinishedSuffix) ZKP_CHECK(remove_file(file->path()));
-  }
-  if (error) return file_error(folder, "list", error.default_error_condition().value());
-  return {};
 }
 
 bool FolderLock::is_taken(const std::filesystem::path& folder) {

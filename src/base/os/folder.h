@@ -1,7 +1,6 @@
 #pragma once
 
 #include <filesystem>
-#include <string_view>
 
 #include "base/os/descriptor.h"
 #include "base/result.h"
@@ -10,20 +9,6 @@ namespace zkp::base {
 
 // Creates a folder and its parents if they do not exist. Only the owner can open a new folder.
 Status make_folder(const std::filesystem::path& folder);
-
-// The folder for temporary files, and the environment variable that chooses it.
-struct TemporaryPlace {
-  std::filesystem::path folder;
-  const char* variable;
-};
-TemporaryPlace temporary_place();
-
-// The temporary names of NewFile end with this suffix.
-inline constexpr std::string_view kUnfinishedSuffix = ".unfinished";
-
-// Removes the files with kUnfinishedSuffix, which killed processes leave behind.
-// REQUIRES: nobody writes into the folder.
-Status remove_unfinished_files(const std::filesystem::path& folder);
 
 // Reserves a folder for one process, by locking the file "lock" in it. The operating system
 // releases the lock when the process ends, even if it is killed.

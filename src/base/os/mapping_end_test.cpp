@@ -4,7 +4,7 @@
 
 #include "base/hex.h"
 #include "base/os/file.h"
-#include "base/os/large_array.h"
+#include "base/os/pages.h"
 #include "base/test_source_path.h"
 
 namespace zkp::base {

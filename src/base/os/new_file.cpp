@@ -7,7 +7,6 @@
 
 #include "base/hex.h"
 #include "base/os/file_calls.h"
-#include "base/os/folder.h"
 #include "base/os/system_random.h"
 
 namespace zkp::base {
@@ -55,6 +54,16 @@ Status write_file(const std::filesystem::path& path, ByteView bytes, unsigned mo
 Status remove_file(const std::filesystem::path& path) {
   if (!remove_name(path)) return file_error(path, "remove", errno);
   return sync_folder(folder_of(path));
+}
+
+Status remove_unfinished_files(const std::filesystem::path& folder) {
+  std::error_code error;
+  std::filesystem::directory_iterator file(folder, error), end;
+  for (; !error && file != end; file.increment(error)) {
+    if (file->path().extension() == kUnfinishedSuffix) ZKP_CHECK(remove_file(file->path()));
+  }
+  if (error) return file_error(folder, "list", error.default_error_condition().value());
+  return {};
 }
 
 Result<NewFile> NewFile::create(const std::filesystem::path& path, unsigned mode) {

@@ -13,10 +13,6 @@
 // Writes files so that a crash never leaves a partly written file under its final name.
 namespace zkp::base {
 
-// Secrets such as keys and witnesses get the private mode. The umask applies to both modes.
-inline constexpr unsigned kPrivateFileMode = 0600;
-inline constexpr unsigned kPublicFileMode = 0644;
-
 // Writes a file durably: after a crash, either the old content is there or the new one. Replaces an
 // existing file and its mode. After an error, the old file is unchanged, unless only the sync of
 // the folder failed.
@@ -32,16 +28,19 @@ Status write_all(const Descriptor& file, ByteView bytes, const std::filesystem::
 // Removes a file durably.
 Status remove_file(const std::filesystem::path& path);
 
-// Sets the file's modification time to `age` ago, so that caches know which files are in use. Does
-// nothing if there is no such file.
-void touch(const std::filesystem::path& path, std::chrono::nanoseconds age = {});
+// The temporary names of NewFile end with this suffix.
+inline constexpr std::string_view kUnfinishedSuffix = ".unfinished";
+
+// Removes the files with kUnfinishedSuffix, which killed processes leave behind.
+// REQUIRES: nobody writes into the folder.
+Status remove_unfinished_files(const std::filesystem::path& folder);
 
 // Writes a file piece by piece, under a temporary name in the same folder. The file gets its final
 // name only when it is complete. This class is not thread-safe. It fails as file.h describes.
 class NewFile {
  public:
   // Creates the temporary file, which the destructor removes unless it was saved. If the process is
-  // killed, a later call of remove_unfinished_files() (folder.h) removes it.
+  // killed, a later call of remove_unfinished_files() removes it.
   static Result<NewFile> create(const std::filesystem::path& path, unsigned mode = kPublicFileMode);
   // Works like create(), for folders in which nobody calls remove_unfinished_files(). The file has
   // no name until it is saved, so a killed process leaves nothing behind. Without Linux's

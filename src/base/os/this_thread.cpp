@@ -4,9 +4,13 @@
 
 #include <sys/resource.h>
 
-#include "base/os/cpu_time.h"
-
 namespace zkp::base {
+
+std::chrono::nanoseconds thread_cpu_time(clockid_t clock) {
+  timespec time{};
+  ::clock_gettime(clock, &time);
+  return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+}
 
 std::chrono::nanoseconds thread_cpu_time() { return thread_cpu_time(CLOCK_THREAD_CPUTIME_ID); }
 

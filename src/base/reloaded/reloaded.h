@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/log/log.h"
-#include "base/os/file_stamp.h"
+#include "base/os/file.h"
 #include "base/result.h"
 
 namespace zkp::base {

@@ -21,4 +21,10 @@ std::optional<Time> parse_any_rfc3339(std::string_view text) {
   return from_unix_ms(absl::ToInt64Milliseconds(since_epoch));
 }
 
+Result<Time> parse_rfc3339(const std::string& text) {
+  const std::optional<Time> time = parse_any_rfc3339(text);
+  if (time && to_rfc3339(*time) == text) return *time;
+  return Error{ErrorCode::invalid_argument, "want a time such as 2026-11-23T20:21:20.123Z"};
+}
+
 }  // namespace zkp::base

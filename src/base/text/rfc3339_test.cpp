@@ -5,6 +5,18 @@
 namespace zkp::base {
 namespace {
 
+TEST(Rfc3339Test, ReadsExactlyWhatIsWritten) {
+  for (const std::int64_t ms : {std::int64_t{0}, std::int64_t{951'782'400'007},
+                                std::int64_t{1'795'465'280'123}, std::int64_t{-1}}) {
+    EXPECT_EQ(parse_rfc3339(to_rfc3339(from_unix_ms(ms))).value(), from_unix_ms(ms));
+  }
+  for (const char* text : {"", "2026-11-23", "2026-11-23T20:21:20Z", "2026-11-23T20:21:20.123",
+                           "2026-02-30T00:00:00.000Z", "2026-11-23T24:00:00.000Z",
+                           "2026-11-23T20:21:20.123Z ", "2026-11-23T20:21:20.123+00:00"}) {
+    EXPECT_FALSE(parse_rfc3339(text).ok()) << text;
+  }
+}
+
 TEST(Rfc3339Test, ReadsEachFormAndNothingElse) {
   const Time noon = parse_rfc3339("2027-01-02T12:00:00.000Z").value();
   for (const char* text :

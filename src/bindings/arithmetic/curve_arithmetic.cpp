@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_pages.h"
 #include "bindings/arithmetic/product_quotient.h"
 #include "prover/engine/all_curves.h"
 #include "prover/engine/this_curve.h"

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_pages.h"
 #include "prover/math/ntt/chunks.h"
 #include "prover/math/ntt/domain.h"
 #include "prover/math/ntt/roots.h"

@@ -5,6 +5,7 @@
 #include <string>
 #include <zkp.h>
 
+#include "bindings/held_key.h"
 #include "bindings/host_boundary.h"
 
 // Defines the opaque handles of zkp.h, and the conversion of its arguments and errors.

@@ -1,6 +1,8 @@
 #include "bindings/rapidsnark/compact_proof.h"
 
 #include "bindings/host_boundary.h"
+#include "prover/engine/prove.h"
+#include "prover/engine/systems.h"
 #include "statement/proof_systems.h"
 
 namespace zkp::bindings {

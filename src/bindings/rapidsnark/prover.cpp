@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/os/file.h"
+#include "bindings/held_key.h"
 #include "bindings/host_boundary.h"
 #include "bindings/rapidsnark/compact_proof.h"
 #include "files/about_file.h"

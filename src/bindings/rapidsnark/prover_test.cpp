@@ -10,7 +10,7 @@
 #include <rapidsnark/verifier.h>
 
 #include "bindings/c/test_calls.h"
-#include "bindings/host_boundary.h"
+#include "bindings/held_key.h"
 
 namespace zkp::bindings::calls {
 namespace {

@@ -8,11 +8,9 @@
 
 #include "base/hex.h"
 #include "base/os/file_calls.h"
-#include "base/os/new_file.h"
 #include "files/user_file.h"
 #include "prover/circom/formats/generic/container.h"
 #include "prover/circom/formats/generic/digest.h"
-#include "prover/circom/formats/generic/zkey_protocol.h"
 
 namespace zkp::cli {
 namespace {

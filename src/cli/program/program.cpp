@@ -73,7 +73,10 @@ base::Status start_logging(const LogSettings& settings, const std::string& compo
 }
 
 bool is_loopback(std::string_view address) {
-  return base::is_loopback_host(std::string(address.substr(0, address.rfind(':'))));
+  const std::optional<base::HostPort> parsed = base::parse_host_port(address, 0);
+  if (!parsed) return false;
+  const bool is_ipv6 = parsed->host.find(':') != std::string::npos;
+  return base::is_loopback_host(is_ipv6 ? "[" + parsed->host + "]" : parsed->host);
 }
 
 base::Status check_api_exposure(const std::string& listen, const ApiSettings& api) {

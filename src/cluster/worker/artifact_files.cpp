@@ -7,6 +7,7 @@
 
 #include "base/crypto/sha256.h"
 #include "base/log/log.h"
+#include "base/os/file_calls.h"
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
 #include "cluster/worker/failure.h"

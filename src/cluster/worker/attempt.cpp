@@ -9,7 +9,7 @@
 #include "cluster/worker/failure.h"
 #include "cluster/worker/fetching.h"
 #include "cluster/worker/stage_clock.h"
-#include "statement/network_timing.h"
+#include "statement/timing.h"
 
 namespace zkp::cluster::worker {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <new>
 
-#include "base/os/cpu_time.h"
+#include "base/os/this_thread.h"
 
 namespace zkp::cluster::worker {
 

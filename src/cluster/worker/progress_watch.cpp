@@ -3,7 +3,7 @@
 #include <pthread.h>
 #include <utility>
 
-#include "base/os/cpu_time.h"
+#include "base/os/this_thread.h"
 
 namespace zkp::cluster::worker {
 namespace {

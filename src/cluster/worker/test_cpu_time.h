@@ -2,7 +2,7 @@
 
 #include <chrono>
 
-#include "base/os/cpu_time.h"
+#include "base/os/this_thread.h"
 
 namespace zkp::cluster::worker {
 

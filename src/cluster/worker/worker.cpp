@@ -20,7 +20,7 @@
 #include "cluster/worker/unreported_work.h"
 #include "cluster/worker/work_queue.h"
 #include "prover/math/kernels/kernels.h"
-#include "statement/network_timing.h"
+#include "statement/timing.h"
 
 namespace zkp::cluster::worker {
 namespace {

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "base/secret.h"
 #include "prover/job.h"
 #include "prover/math/field/limbs.h"
@@ -26,10 +27,6 @@ struct FirstValues {
   std::uint64_t value_count = 0;  // The whole witness has this many values.
 };
 
-}  // namespace zkp::prover::circom
-
-namespace zkp::prover::circom {
-
 // The values of one input signal, below r and in standard form. Arrays are in row-major order: the
 // last index changes fastest.
 struct Input {
@@ -42,6 +39,17 @@ struct Input {
 
 // The inputs can be in any order. Their values are wiped on destruction.
 using Inputs = std::vector<Input>;
+
+// Says how circom's input.json is read. By default, each number keeps its value or is refused.
+struct InputOptions {
+  // Whether a number with a magnitude of r or more is taken modulo r, as in snarkjs.
+  bool reduce = false;
+  // Whether a network has accepted and stored these inputs. They are then reduced, and a float is
+  // the nearest double, because the rules may have been wider when they were stored.
+  bool is_accepted = false;
+  // This receives the first few values that were reduced or may have been rounded by their writer.
+  std::vector<base::ErrorDetail>* warnings = nullptr;
+};
 
 // The maximum size of a .wasm file, and of the memory that the program in it may use.
 struct ModuleLimits {

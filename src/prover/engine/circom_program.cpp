@@ -7,7 +7,6 @@
 #include <thread>
 
 #include "prover/circom/witness/unrolled/stored_steps.h"
-#include "prover/engine/this_curve.h"
 #include "prover/math/parallel/threads.h"
 
 namespace zkp::prover::engine::inline ZKP_CURVE {
@@ -54,9 +53,14 @@ bool is_transient(const base::Error& error) {
 }  // namespace
 
 struct CircomProgram::State {
-  State(circom::witness::Program new_code, const circom::Digest& new_digest, Options new_options)
-      : code(std::move(new_code)), digest(new_digest), options(std::move(new_options)) {}
+  State(const Curve& new_curve, circom::witness::Program new_code, const circom::Digest& new_digest,
+        Options new_options)
+      : curve(new_curve),
+        code(std::move(new_code)),
+        digest(new_digest),
+        options(std::move(new_options)) {}
 
+  const Curve& curve;
   const circom::witness::Program code;
   const circom::Digest digest;
   const Options options;
@@ -68,16 +72,17 @@ struct CircomProgram::State {
   base::Status unrolling_result;
 };
 
-base::Result<CircomProgram> CircomProgram::read(base::ByteView wasm, const Options& options) {
+base::Result<CircomProgram> CircomProgram::read(const Curve& curve, base::ByteView wasm,
+                                                const Options& options) {
   ZKP_TRY(circom::witness::Program code,
           about(base::Subject::wasm, circom::witness::Program::read(wasm, options.limits)));
   const circom::Digest digest =
       math::parallel::run_on(1, [wasm] { return circom::digest_of(wasm); });
-  return CircomProgram(std::make_shared<State>(std::move(code), digest, options));
+  return CircomProgram(std::make_shared<State>(curve, std::move(code), digest, options));
 }
 
 const circom::witness::Program& CircomProgram::code() const { return state_->code; }
-const Curve& CircomProgram::curve() const { return this_curve(); }
+const Curve& CircomProgram::curve() const { return state_->curve; }
 const circom::Digest& CircomProgram::digest() const { return state_->digest; }
 
 WitnessProgram::Mode CircomProgram::mode() const {

@@ -12,7 +12,9 @@ namespace zkp::prover::engine::inline ZKP_CURVE {
 class CircomProgram final : public WitnessProgram {
  public:
   // Reads a .wasm. Fails like circom::witness::Program::read().
-  static base::Result<CircomProgram> read(base::ByteView wasm, const Options& options);
+  // REQUIRES: `curve` is the one that this folder is compiled for.
+  static base::Result<CircomProgram> read(const Curve& curve, base::ByteView wasm,
+                                          const Options& options);
   // Returns null for a graph. REQUIRES: The program has this curve.
   static const CircomProgram* of(const WitnessProgram& program) {
     // WebAssembly has no dynamic_cast.

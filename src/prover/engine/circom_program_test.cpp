@@ -6,6 +6,7 @@
 
 #include "prover/circom/formats/test_files.h"
 #include "prover/circom/witness/inputs/test_module.h"
+#include "prover/engine/this_curve.h"
 
 namespace zkp::prover::engine {
 namespace {
@@ -30,7 +31,7 @@ class EngineProgram : public testing::Test {
 };
 
 TEST_F(EngineProgram, IsUnrolledAfterSoManyWitnessesAlsoIfSomebodyListensToItsLog) {
-  const CircomProgram program = CircomProgram::read(circom::test_file("product.wasm"),
+  const CircomProgram program = CircomProgram::read(this_curve(), circom::test_file("product.wasm"),
                                                     {.background = &background_, .unroll_after = 2})
                                     .value();
   calculate(program, R"({"x": 2, "y": 3})");
@@ -43,7 +44,8 @@ TEST_F(EngineProgram, IsUnrolledAfterSoManyWitnessesAlsoIfSomebodyListensToItsLo
 
 TEST_F(EngineProgram, StillLogsWhenItIsUnrolled) {
   const CircomProgram program =
-      CircomProgram::read(circom::witness::test_file("weigh.wasm"), {.background = &background_})
+      CircomProgram::read(this_curve(), circom::witness::test_file("weigh.wasm"),
+                          {.background = &background_})
           .value();
   for (int i = 0; i < 4; ++i) {
     EXPECT_EQ(calculate(program, R"({"a": [1, 2, 3, 4, 5, 6], "b": 7})"),
@@ -54,9 +56,10 @@ TEST_F(EngineProgram, StillLogsWhenItIsUnrolled) {
 
 TEST_F(EngineProgram, WarnsOnceAUniformWitnessCouldNotUseTheStepsOfACache) {
   const base::Bytes wasm = circom::test_file("product.wasm");
-  const CircomProgram program = CircomProgram::read(wasm, {.max_unrolling_bytes = 1}).value();
+  const CircomProgram program =
+      CircomProgram::read(this_curve(), wasm, {.max_unrolling_bytes = 1}).value();
   ASSERT_TRUE(program.import_steps(
-      CircomProgram::read(wasm, {})->export_steps(1 << 30, Timing::uniform, {})));
+      CircomProgram::read(this_curve(), wasm, {})->export_steps(1 << 30, Timing::uniform, {})));
   const auto inputs = circom::witness::read_inputs_json(R"({"x": 2, "y": 3})").value();
   EXPECT_TRUE(program.calculate(inputs, {.is_verified = true, .is_uniform = true}).ok());
   EXPECT_TRUE(program.make_uniform({}).ok());

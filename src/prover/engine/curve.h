@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "prover/circom/input_options.h"
+#include "prover/circom/witness.h"
 #include "prover/engine/witness_program.h"
 #include "prover/systems/proof_system.h"
 

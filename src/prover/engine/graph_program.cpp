@@ -1,7 +1,6 @@
 #include "prover/engine/graph_program.h"
 
 #include "prover/circom/witness/graphs/graph_file.h"
-#include "prover/engine/this_curve.h"
 #include "prover/math/parallel/threads.h"
 
 namespace zkp::prover::engine::inline ZKP_CURVE {
@@ -11,10 +10,10 @@ using circom::witness::GraphFile;
 
 class GraphProgram final : public WitnessProgram {
  public:
-  GraphProgram(GraphFile graph, const circom::Digest& digest)
-      : graph_(std::move(graph)), digest_(digest) {}
+  GraphProgram(const Curve& curve, GraphFile graph, const circom::Digest& digest)
+      : curve_(curve), graph_(std::move(graph)), digest_(digest) {}
 
-  [[nodiscard]] const Curve& curve() const override { return this_curve(); }
+  [[nodiscard]] const Curve& curve() const override { return curve_; }
   [[nodiscard]] const circom::Digest& digest() const override { return digest_; }
   [[nodiscard]] std::uint32_t wire_count() const override { return graph_.steps().witness_size; }
   [[nodiscard]] statement::InputSignals input_signals() const override {
@@ -53,6 +52,7 @@ class GraphProgram final : public WitnessProgram {
   bool import_steps(base::ByteView /*steps*/) const override { return false; }
 
  private:
+  const Curve& curve_;
   const GraphFile graph_;
   const circom::Digest digest_;
 };
@@ -60,11 +60,11 @@ class GraphProgram final : public WitnessProgram {
 }  // namespace
 
 base::Result<std::unique_ptr<const WitnessProgram>> read_graph_program(
-    base::ByteView file, const circom::Limits& limits) {
+    const Curve& curve, base::ByteView file, const circom::Limits& limits) {
   ZKP_TRY(GraphFile graph, GraphFile::read(file, limits));
   const circom::Digest digest =
       math::parallel::run_on(1, [file] { return circom::digest_of(file); });
-  return {std::make_unique<GraphProgram>(std::move(graph), digest)};
+  return {std::make_unique<GraphProgram>(curve, std::move(graph), digest)};
 }
 
 }  // namespace zkp::prover::engine::inline ZKP_CURVE

@@ -5,6 +5,7 @@
 #include "base/test_source_path.h"
 #include "prover/engine/circom_program.h"
 #include "prover/engine/prepared.h"
+#include "prover/engine/this_curve.h"
 
 using namespace zkp;                  // NOLINT: The entry point is outside the namespace.
 using namespace zkp::prover::engine;  // NOLINT
@@ -28,7 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   base::SeededRandom random(1);
   const prover::Job job{
       .kernels = **prover::math::choose_kernels(), .random = random, .threads = 1};
-  const auto program = CircomProgram::read(kWasm.bytes(), {}).value();
+  const auto program = CircomProgram::read(this_curve(), kWasm.bytes(), {}).value();
   static const auto kExpected = full_prove(*kKey, program, kInputs, job).value();
   // The cache is kept small, so that many changes hit the program's steps.
   const auto cache_for = [&](prover::Timing timing) {

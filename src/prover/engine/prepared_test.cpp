@@ -11,6 +11,7 @@
 #include "prover/circom/witness/inputs/test_module.h"
 #include "prover/engine/cache_beside_key.h"
 #include "prover/engine/circom_program.h"
+#include "prover/engine/this_curve.h"
 #include "prover/systems/groth16/formats/zkey.h"
 
 namespace zkp::prover::engine {
@@ -57,7 +58,7 @@ class PreparedKeys : public testing::Test {
     return {made.bytes.begin(), made.bytes.end()};
   }
   static CircomProgram program() {
-    return CircomProgram::read(test_file("product.wasm"), {}).value();
+    return CircomProgram::read(this_curve(), test_file("product.wasm"), {}).value();
   }
   static circom::Witness witness_of(std::string_view inputs) {
     return program().calculate(*circom::witness::read_inputs_json(inputs), {}).value();
@@ -120,7 +121,7 @@ TEST_F(PreparedKeys, ACacheIsOnlyForItsOwnFiles) {
 
   Bytes wasm = test_file("product.wasm");
   wasm.insert(wasm.end(), {0, 2, 1, 'x'});  // The bytes are a custom section.
-  EXPECT_FALSE(cache.use_for(CircomProgram::read(wasm, {}).value()));
+  EXPECT_FALSE(cache.use_for(CircomProgram::read(this_curve(), wasm, {}).value()));
   EXPECT_FALSE(read(cache_of({}))->use_for(program()));
 }
 
@@ -294,7 +295,7 @@ TEST_F(PreparedKeys, FilesOfAnotherCircuitAreRefused) {
   EXPECT_EQ(without_memory.error().code, ErrorCode::conflict);
   EXPECT_EQ(prepare(*key_, {.constraints = zkey_}, job_).error().code, ErrorCode::invalid_argument);
   const CircomProgram weigh =
-      CircomProgram::read(circom::witness::test_file("weigh.wasm"), {}).value();
+      CircomProgram::read(this_curve(), circom::witness::test_file("weigh.wasm"), {}).value();
   EXPECT_EQ(prepare(*key_, {.program = &weigh}, job_).error().code, ErrorCode::conflict);
 }
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/json/json_text.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/circom/formats/generic/json_kind.h"
-#include "prover/circom/formats/generic/zkey_protocol.h"
 #include "prover/math/field/prime_name.h"
 
 namespace zkp::prover::engine {

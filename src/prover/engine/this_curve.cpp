@@ -41,8 +41,8 @@ class ThisCurve final : public Curve {
   base::Result<std::unique_ptr<const WitnessProgram>> read_program(
       base::ByteView wasm, const WitnessProgram::Options& options) const override {
     if (circom::witness::GraphFile::recognizes(wasm))
-      return read_graph_program(wasm, options.limits);
-    ZKP_TRY(CircomProgram program, CircomProgram::read(wasm, options));
+      return read_graph_program(*this, wasm, options.limits);
+    ZKP_TRY(CircomProgram program, CircomProgram::read(*this, wasm, options));
     return {std::make_unique<CircomProgram>(std::move(program))};
   }
   base::Result<circom::Inputs> read_inputs(std::string_view json,

@@ -4,8 +4,6 @@
 
 #include <fmt/format.h>
 
-#include "prover/circom/constraints/satisfaction.h"
-
 namespace zkp::prover::circom::inline ZKP_CURVE {
 namespace {
 

@@ -1,6 +1,8 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -59,5 +61,15 @@ struct ConstraintSystem {
 // Checks every constraint. Fails with failed_precondition and the number of the first violated one,
 // but no values. Fails with invalid_argument if the system or the witness is malformed.
 base::Status check_satisfied(const ConstraintSystem& system, const Witness& witness);
+
+// The two parts of check_satisfied(), for callers that need the index of the violated constraint.
+
+// Returns the first constraint that the witness violates, if any. Fails like check_satisfied() if
+// the system or the witness is malformed.
+base::Result<std::optional<std::size_t>> find_unsatisfied(const ConstraintSystem& system,
+                                                          const Witness& witness);
+
+// Returns the error that check_satisfied() gives for this constraint.
+base::Error unsatisfied(const ConstraintSystem& system, std::size_t constraint);
 
 }  // namespace zkp::prover::circom::inline ZKP_CURVE

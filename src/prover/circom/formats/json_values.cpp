@@ -8,7 +8,7 @@
 
 #include "base/json/json_text.h"
 #include "prover/circom/formats/generic/json_kind.h"
-#include "prover/circom/formats/swapped_parts.h"
+#include "prover/circom/formats/points.h"
 #include "prover/math/field/integer.h"
 #include "prover/math/field/prime_name.h"
 

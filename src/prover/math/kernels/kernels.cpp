@@ -10,7 +10,8 @@
 
 #include "base/os/process.h"
 #include "base/os/x86_features.h"
-#include "prover/math/kernels/tables.h"
+#include "prover/math/field/field.h"
+#include "prover/math/kernels/field_kernels.h"
 
 #if defined(__wasm_relaxed_simd__)
 #include <wasm_simd128.h>

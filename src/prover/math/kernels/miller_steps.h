@@ -49,7 +49,7 @@ struct MultipleOf {
 };
 
 // The loop adds these points to the multiple of Q: Q or -Q, and on a BN curve finally psi(Q) and
-// -psi^2(Q), where psi is the Frobenius endomorphism of the twist (points/frobenius.h).
+// -psi^2(Q), where psi is the Frobenius endomorphism of the twist (points/endomorphism.h).
 enum class Addend { point, opposite, frobenius, opposite_frobenius_twice };
 inline constexpr std::size_t kAddends = 4;
 

@@ -4,7 +4,7 @@
 #include <bit>
 #include <utility>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_pages.h"
 #include "prover/math/parallel/loops.h"
 #include "prover/math/points/endomorphism.h"
 

@@ -2,8 +2,8 @@
 // them (table_msm.h).
 #include "prover/math/msm/msm.h"
 
-#include "base/os/large_array.h"
 #include "base/os/large_pages.h"
+#include "base/os/pages.h"
 #include "prover/math/msm/fill_buckets.h"
 #include "prover/math/parallel/loops.h"
 #include "prover/math/points/endomorphism.h"

@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_pages.h"
 #include "prover/math/field/field.h"
 #include "prover/math/parallel/loops.h"
 

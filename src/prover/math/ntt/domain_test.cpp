@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 #include <tbb/task_arena.h>
+
+#include "prover/math/points/testing_points.h"
 #if defined(__x86_64__)
 #include <xmmintrin.h>
 #endif
@@ -13,13 +15,6 @@ namespace {
 
 using base::ErrorCode;
 using base::SeededRandom;
-
-std::vector<Fr> random_values(std::size_t count, std::uint64_t seed) {
-  SeededRandom random(seed);
-  std::vector<Fr> values(count);
-  for (Fr& value : values) value = Fr::random(random);
-  return values;
-}
 
 Fr evaluate(std::span<const Fr> coefficients, const Fr& x) {
   Fr value = Fr::zero();
@@ -56,7 +51,7 @@ class EverySize : public testing::TestWithParam<SizeAndKernels> {
 
   std::size_t log_ = std::get<0>(GetParam());
   std::size_t size_ = std::size_t{1} << log_;
-  std::vector<Fr> coefficients_ = random_values(size_, 7 + log_);
+  std::vector<Fr> coefficients_ = seeded_scalars(size_, 7 + log_);
 
  private:
   std::optional<Domain> domain_;

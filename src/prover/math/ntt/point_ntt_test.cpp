@@ -7,6 +7,7 @@
 #include "prover/math/kernels/testing_kernels.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/ntt/domain.h"
+#include "prover/math/points/testing_points.h"
 
 namespace zkp::prover::math {
 namespace {
@@ -30,18 +31,11 @@ void expect_transforms(const AffinePoint<Params>& generator, std::vector<Fr> val
   EXPECT_TRUE(points == given) << kernels.name << ", 2^" << log << " points of " << Params::kName;
 }
 
-std::vector<Fr> random_logs(std::size_t log) {
-  base::SeededRandom random(log);
-  std::vector<Fr> values(std::size_t{1} << log);
-  for (Fr& value : values) value = Fr::random(random);
-  return values;
-}
-
 TEST(PointNtt, IsTheNttOfTheFactorsInBothGroups) {
   for (const Kernels* kernels : kernels::tested_kernels()) {
     for (const std::size_t log : {0U, 1U, 2U, 4U}) {
-      expect_transforms(g1_generator(), random_logs(log), *kernels);
-      expect_transforms(g2_generator(), random_logs(log), *kernels);
+      expect_transforms(g1_generator(), seeded_scalars(std::size_t{1} << log, log), *kernels);
+      expect_transforms(g2_generator(), seeded_scalars(std::size_t{1} << log, log), *kernels);
     }
   }
 }
@@ -58,14 +52,14 @@ TEST(PointNtt, TakesEqualPointsAndInfinity) {
 }
 
 TEST(PointNtt, TakesMorePointsThanOneTask) {
-  expect_transforms(g1_generator(), random_logs(11), **choose_kernels());
+  expect_transforms(g1_generator(), seeded_scalars(std::size_t{1} << 11, 11), **choose_kernels());
 }
 
 TEST(PointNtt, TransformsEachRow) {
   const Kernels& kernels = **choose_kernels();
   for (const std::size_t log : {0U, 1U, 3U}) {
     const std::size_t row = std::size_t{1} << log;
-    std::vector<Fr> values = random_logs(5);
+    std::vector<Fr> values = seeded_scalars(std::size_t{1} << 5, 5);
     values.resize(3 * row);
     auto points = multiply_fixed_base(g1_generator(), values, kernels).value();
     ASSERT_TRUE(forward_rows<G1Params>(points, row, {kernels}).ok());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "prover/math/pairing/pairing.h"
+#include "prover/math/field/fq12.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 

@@ -5,7 +5,7 @@
 #include <bit>
 
 #include "prover/math/kernels/miller_steps.h"
-#include "prover/math/points/frobenius.h"
+#include "prover/math/points/endomorphism.h"
 #include "prover/math/points/signed_digits.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {

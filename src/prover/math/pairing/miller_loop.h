@@ -3,11 +3,17 @@
 #include <span>
 #include <vector>
 
+#include "prover/math/field/fq12.h"
 #include "prover/math/kernels/tables.h"
-#include "prover/math/pairing/pairing.h"
+#include "prover/math/points/point.h"
 
 // The Miller loop is the first step of a pairing; final_exponentiation() is the second.
 namespace zkp::prover::math::inline ZKP_CURVE {
+
+struct PointPair {
+  G1Affine g1;
+  G2Affine g2;
+};
 
 // The precomputed line functions of a fixed point of G2. Each is divided by its constant term, so
 // its value at a point (x, y) of G1 is the MonicLine with slope * x / y and offset / y.

@@ -2,7 +2,6 @@
 
 #include "base/secret.h"
 #include "prover/math/points/endomorphism.h"
-#include "prover/math/points/frobenius.h"
 #include "prover/math/points/sign_columns.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "prover/math/field/fq12.h"
+
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
 
@@ -48,6 +50,17 @@ HalfScalar to_half_scalar(Wide value) {
   return {(value ^ sign) - sign, sign != 0};
 }
 
+// The point (x, y) of a twist of type D corresponds to (x w^2, y w^3) on the curve over Fq12. With
+// type M, it corresponds to (x / w^2, y / w^3).
+const G2Affine& frobenius_factors() {
+  static const G2Affine kFactors = [] {
+    const Fq2 &x = frobenius_factor(2), &y = frobenius_factor(3);
+    return curve_constants::kTwist == curves::Twist::d_type ? G2Affine{x, y}
+                                                            : G2Affine{x.inverse(), y.inverse()};
+  }();
+  return kFactors;
+}
+
 }  // namespace
 
 // Subtracts a nearby lattice vector from (scalar, 0), which leaves a short difference. Its low 128
@@ -71,6 +84,15 @@ std::array<HalfScalar, 4> split_in_four(const Fr& scalar) {
   std::array<HalfScalar, 4> parts{};
   std::ranges::transform(rest, parts.begin(), to_half_scalar);
   return parts;
+}
+
+G2Affine frobenius(const G2Affine& p) {
+  return {p.x.conjugate() * frobenius_factors().x, p.y.conjugate() * frobenius_factors().y};
+}
+
+G2 frobenius(const G2& p) {
+  const G2Affine image = frobenius(G2Affine{p.x, p.y});
+  return {image.x, image.y, p.z.conjugate()};
 }
 
 }  // namespace zkp::prover::math::inline ZKP_CURVE

@@ -6,7 +6,7 @@
 
 // The endomorphism (x, y) -> (beta * x, y) multiplies a point of G1 by lambda (Gallant, Lambert,
 // Vanstone 2001, "GLV"). Splitting a scalar accordingly halves the doublings of a multiplication.
-// These functions run in constant time.
+// Splitting runs in constant time, and so does times_lambda().
 namespace zkp::prover::math::inline ZKP_CURVE {
 
 // Matching cube roots of 1 in Fq and Fr.
@@ -36,8 +36,13 @@ HalfScalars split(const Uint256& scalar);
 inline HalfScalars split(const Fr& scalar) { return split(scalar.to_standard()); }
 
 // Returns (a, b, c, d) with scalar = a + b * lambda + (c + d * lambda) * q, for the modulus q of
-// Fq. In G2, multiplying by q is cheap too (frobenius.h; Galbraith, Lin, Scott 2009, "GLS"). Each
+// Fq. In G2, multiplying by q is cheap too (frobenius(); Galbraith, Lin, Scott 2009, "GLS"). Each
 // magnitude is below 2^65. On BN254, the parts of a fourth root of 1 have one bit.
 std::array<HalfScalar, 4> split_in_four(const Fr& scalar);
+
+// Applies the endomorphism psi of the twist, which untwists, applies the q-power Frobenius map, and
+// twists again. For P in G2, psi(P) = q * P.
+G2Affine frobenius(const G2Affine& p);
+G2 frobenius(const G2& p);
 
 }  // namespace zkp::prover::math::inline ZKP_CURVE

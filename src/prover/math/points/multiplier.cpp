@@ -5,7 +5,6 @@
 #include <cstdlib>
 
 #include "prover/math/points/endomorphism.h"
-#include "prover/math/points/frobenius.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {

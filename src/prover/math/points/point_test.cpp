@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "prover/math/points/frobenius.h"
+#include "prover/math/points/endomorphism.h"
 #include "prover/math/points/testing_points.h"
 
 namespace zkp::prover::math {

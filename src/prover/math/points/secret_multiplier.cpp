@@ -5,7 +5,6 @@
 
 #include "prover/math/points/complete_point.h"
 #include "prover/math/points/endomorphism.h"
-#include "prover/math/points/frobenius.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {

@@ -6,8 +6,15 @@
 #include "prover/math/field/square_root.h"
 #include "prover/math/points/point.h"
 
-// These functions make points for tests.
+// These functions make points and scalars for tests.
 namespace zkp::prover::math {
+
+inline std::vector<Fr> seeded_scalars(std::size_t count, std::uint64_t seed) {
+  base::SeededRandom random(seed);
+  std::vector<Fr> scalars(count);
+  for (Fr& scalar : scalars) scalar = Fr::random(random);
+  return scalars;
+}
 
 // Returns the first point of the curve whose x is one of `from`, from + 1 and so on.
 inline G1Affine point_at_or_after(Fq from) {

@@ -1,6 +1,6 @@
 #include "prover/systems/fflonk/fflonk.h"
 
-#include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/math/ntt/domain.h"
 #include "prover/math/ntt/roots.h"
 #include "prover/math/points/endomorphism.h"

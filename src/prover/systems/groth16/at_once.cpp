@@ -1,7 +1,7 @@
 #include "prover/systems/groth16/at_once.h"
 
 #include "prover/math/msm/runners/thread_runner.h"
-#include "prover/systems/groth16/stopwatch.h"
+#include "prover/systems/groth16/proof_sums.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {

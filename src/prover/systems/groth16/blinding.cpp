@@ -1,7 +1,6 @@
 #include "prover/systems/groth16/blinding.h"
 
 #include "base/secret.h"
-#include "base/wiped_stack.h"
 #include "prover/math/field/secrets.h"
 #include "prover/math/points/complete_point.h"
 

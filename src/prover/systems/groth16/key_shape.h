@@ -1,8 +1,14 @@
 #pragma once
 
-#include "prover/systems/groth16/setup.h"
+#include "prover/systems/groth16/keys.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
+
+// Returns log2 of ProvingKey::domain_size(), or invalid_argument if there are at least
+// 2^27 constraints and public signals together.
+base::Result<std::uint32_t> domain_log2_of(std::uint64_t constraint_count,
+                                           std::uint32_t public_count);
+base::Result<std::uint32_t> domain_log2_of(const circom::ConstraintSystem& system);
 
 // Returns the parts of a proving key that depend only on the constraint system: the counts, and the
 // matrices A and B with the extra rows for the public signals. The lists of points stay empty.

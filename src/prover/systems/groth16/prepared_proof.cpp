@@ -16,15 +16,16 @@ class PreparedSums {
 
   base::Status add_a() {
     proof_.a = math::G1::from_affine(key_.verifying.alpha1) + constants_.a;
-    if (prepared_.a.empty()) return sums_.add<math::G1Params>(Phase::a, {proof_.a, key_.a, wires_});
-    return add(Phase::a, proof_.a, prepared_.a, {ValueNumbers(key_), wires_});
+    if (prepared_.a.empty())
+      return sums_.add<math::G1Params>(ProofPhase::a, {proof_.a, key_.a, wires_});
+    return add(ProofPhase::a, proof_.a, prepared_.a, {ValueNumbers(key_), wires_});
   }
 
   base::Status add_b() {
     proof_.b = math::G2::from_affine(key_.verifying.beta2) + constants_.b;
     if (prepared_.b.empty())
-      return sums_.add<math::G2Params>(Phase::b, {proof_.b, key_.b2, wires_});
-    return add(Phase::b, proof_.b, prepared_.b, {ValueNumbers(key_), wires_});
+      return sums_.add<math::G2Params>(ProofPhase::b, {proof_.b, key_.b2, wires_});
+    return add(ProofPhase::b, proof_.b, prepared_.b, {ValueNumbers(key_), wires_});
   }
 
   // One choice is not in the plan, because it needs the rows, which A and B should not wait for:
@@ -48,11 +49,11 @@ class PreparedSums {
     ZKP_TRY(const auto h, sums_.quotient(std::move(rows), prepared_.quotient));
     NumberedValues scalars{ValueNumbers(key_), wires_, h->quotient(), h->products()};
     if (plan_.difference || prepared_.without_baseline.empty()) {
-      return add(Phase::c_and_h, proof_.c, prepared_.c, scalars);
+      return add(ProofPhase::c_and_h, proof_.c, prepared_.c, scalars);
     }
-    ZKP_CHECK(add(Phase::c_and_h, proof_.c, prepared_.without_baseline, scalars, 0.5));
+    ZKP_CHECK(add(ProofPhase::c_and_h, proof_.c, prepared_.without_baseline, scalars, 0.5));
     scalars.wires = {};
-    return add(Phase::c_and_h, proof_.c, prepared_.c, scalars, 0.5);
+    return add(ProofPhase::c_and_h, proof_.c, prepared_.c, scalars, 0.5);
   }
 
   // Computes C without prepared_.c. `rows` are those of the values, if they are already known.
@@ -63,24 +64,24 @@ class PreparedSums {
     proof_.c = has_constant ? math::G1::from_affine(constants_.c) : math::G1::infinity();
     if (!prepared_.falls_back_to_coset) {
       ZKP_CHECK(sums_.add<math::G1Params>(
-          Phase::c, {proof_.c, key_.c, wires.subspan(key_.public_count + 1)}));
+          ProofPhase::c, {proof_.c, key_.c, wires.subspan(key_.public_count + 1)}));
     }
     if (!rows) {
       ZKP_TRY(rows, sums_.rows({values_, values_}));
     }
     ZKP_TRY(const auto h, sums_.quotient(*std::move(rows), Quotient::coset));
     if (prepared_.falls_back_to_coset) {
-      return add(Phase::c_and_h, proof_.c, prepared_.without_baseline,
+      return add(ProofPhase::c_and_h, proof_.c, prepared_.without_baseline,
                  {ValueNumbers(key_), wires, h->quotient()});
     }
     return sums_.add<math::G1Params>(
-        Phase::h,
+        ProofPhase::h,
         {.sum = proof_.c, .points = key_.h, .scalars = h->quotient(), .scalars_owner = h});
   }
 
   // Each of the Columns of a prepared sum is one MSM. They count as equal parts of the progress.
   template <class Params>
-  base::Status add(Phase phase, math::JacobianPoint<Params>& point,
+  base::Status add(ProofPhase phase, math::JacobianPoint<Params>& point,
                    const PreparedKey::Sum<math::AffinePoint<Params>>& tables,
                    const NumberedValues& scalars, double share = 1) {
     for (const auto& columns : tables) {

@@ -4,7 +4,7 @@
 #include <atomic>
 #include <numeric>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_pages.h"
 #include "prover/math/parallel/loops.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {

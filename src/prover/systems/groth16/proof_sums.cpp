@@ -1,7 +1,6 @@
 #include "prover/systems/groth16/proof_sums.h"
 
 #include "prover/math/parallel/loops.h"
-#include "prover/systems/groth16/stopwatch.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
@@ -45,7 +44,7 @@ base::Status ProofSums::run(math::MsmRunner::Part a, math::MsmRunner::Part b,
 }
 
 template <class Params>
-base::Status ProofSums::add(Phase phase, math::Msm<Params> msm, double share) {
+base::Status ProofSums::add(ProofPhase phase, math::Msm<Params> msm, double share) {
   const Account& account = kAccounts[static_cast<std::size_t>(phase)];
   const double work = share * (account.work_per_wire * key.wire_count +
                                account.work_per_row * double(key.domain_size()));
@@ -55,10 +54,10 @@ base::Status ProofSums::add(Phase phase, math::Msm<Params> msm, double share) {
   };
   return runner_.add(msm);
 }
-template base::Status ProofSums::add(Phase, math::Msm<math::G1Params>, double);
-template base::Status ProofSums::add(Phase, math::Msm<math::G2Params>, double);
+template base::Status ProofSums::add(ProofPhase, math::Msm<math::G1Params>, double);
+template base::Status ProofSums::add(ProofPhase, math::Msm<math::G2Params>, double);
 
-double& ProofSums::seconds_of(Phase phase) {
+double& ProofSums::seconds_of(ProofPhase phase) {
   return timings.*kAccounts[static_cast<std::size_t>(phase)].seconds;
 }
 

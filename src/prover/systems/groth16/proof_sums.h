@@ -1,7 +1,9 @@
 #pragma once
 
+#include <chrono>
+
+#include "prover/job.h"
 #include "prover/math/msm/runners/runner.h"
-#include "prover/progress_meter.h"
 #include "prover/systems/groth16/blinding.h"
 #include "prover/systems/groth16/quotient.h"
 
@@ -18,7 +20,7 @@ struct ProveTimings {
 };
 
 // The MSMs of a proof. A prepared key computes C and H as one.
-enum class Phase : std::uint8_t { a, b, c, h, c_and_h };
+enum class ProofPhase : std::uint8_t { a, b, c, h, c_and_h };
 
 // The points A, B and C of one proof while they are added up. This class passes the costly steps on
 // to the runner and to quotient.h, and accounts for their progress and time, so that the provers in
@@ -32,12 +34,12 @@ class ProofSums {
   base::Status run(math::MsmRunner::Part a, math::MsmRunner::Part b, math::MsmRunner::Part c);
   // Gives the runner an MSM, which is `share` of the work of its phase.
   template <class Params>
-  base::Status add(Phase phase, math::Msm<Params> msm, double share = 1);
+  base::Status add(ProofPhase phase, math::Msm<Params> msm, double share = 1);
   base::Result<RowValues> rows(const RowFactors& factors);
   base::Result<std::shared_ptr<const QuotientValues>> quotient(RowValues rows, Quotient kind);
   // Lets the runner begin, after the last add() of a caller that has other long work to do.
   void start_msms() { runner_.start(); }
-  double& seconds_of(Phase phase);
+  double& seconds_of(ProofPhase phase);
 
   const ProvingKeyView& key;
   const Job& job;
@@ -55,5 +57,24 @@ class ProofSums {
 constexpr bool parts_overlap(std::uint64_t domain_size, std::size_t threads) {
   return domain_size < (1U << 16) || threads > 4;
 }
+
+// Adds the time from its construction until stop() or its destruction to a counter of seconds.
+class Stopwatch {
+ public:
+  explicit Stopwatch(double& seconds) : seconds_(&seconds) {}
+  ~Stopwatch() { stop(); }
+  Stopwatch(const Stopwatch&) = delete;
+  Stopwatch& operator=(const Stopwatch&) = delete;
+
+  void stop() {
+    if (seconds_ == nullptr) return;
+    *seconds_ += std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
+    seconds_ = nullptr;
+  }
+
+ private:
+  double* seconds_;
+  const std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+};
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 
-#include "base/wiped_stack.h"
+#include "base/secret.h"
 #include "prover/math/field/secrets.h"
 #include "prover/math/msm/runners/thread_runner.h"
 #include "prover/math/msm/uniform/uniform_msm.h"
-#include "prover/systems/groth16/stopwatch.h"
+#include "prover/systems/groth16/proof_sums.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
@@ -42,22 +42,24 @@ base::Status begin_proof(ProofSums& sums, const circom::Witness& values, Values 
   // A = alpha + sum of a_i u_i(x), in G1.
   const auto add_a = [&] {
     proof.a = math::G1::from_affine(key.verifying.alpha1);
-    return sums.add<G1Params>(Phase::a, {proof.a, key.a, wires});
+    return sums.add<G1Params>(ProofPhase::a, {proof.a, key.a, wires});
   };
   // B = beta + sum of a_i v_i(x), in G2.
   const auto add_b = [&] {
     proof.b = math::G2::from_affine(key.verifying.beta2);
-    return sums.add<G2Params>(Phase::b, {proof.b, key.b2, wires});
+    return sums.add<G2Params>(ProofPhase::b, {proof.b, key.b2, wires});
   };
   // C = (sum of a_i (beta u_i(x) + alpha v_i(x) + w_i(x)) + h(x) t(x)) / delta, in G1. The sum is
   // over the private wires, t vanishes on the domain, and h is the quotient of the constraints by t.
   const auto add_c = [&]() -> base::Status {
     proof.c = math::G1::infinity();
-    ZKP_CHECK(sums.add<G1Params>(Phase::c, {proof.c, key.c, wires.subspan(key.public_count + 1)}));
+    ZKP_CHECK(
+        sums.add<G1Params>(ProofPhase::c, {proof.c, key.c, wires.subspan(key.public_count + 1)}));
     ZKP_TRY(RowValues rows, sums.rows({wires, wires}));
     ZKP_TRY(const auto h, sums.quotient(std::move(rows), Quotient::coset));
     return sums.add<G1Params>(
-        Phase::h, {.sum = proof.c, .points = key.h, .scalars = h->quotient(), .scalars_owner = h});
+        ProofPhase::h,
+        {.sum = proof.c, .points = key.h, .scalars = h->quotient(), .scalars_owner = h});
   };
   return sums.run(add_a, add_b, add_c);
 }

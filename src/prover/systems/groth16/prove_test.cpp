@@ -6,7 +6,8 @@
 #include <tbb/task_arena.h>
 
 #include "prover/math/points/testing_points.h"
-#include "prover/systems/groth16/key_scalars.h"
+#include "prover/systems/groth16/key_shape.h"
+#include "prover/systems/groth16/setup.h"
 #include "prover/systems/groth16/synthetic.h"
 #include "prover/systems/groth16/test_circuits.h"
 #include "prover/systems/groth16/verify.h"

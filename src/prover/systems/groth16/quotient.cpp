@@ -4,7 +4,7 @@
 #include <bit>
 #include <utility>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_pages.h"
 #include "prover/math/msm/msm_scalars.h"
 #include "prover/math/ntt/domain.h"
 #include "prover/math/ntt/roots.h"

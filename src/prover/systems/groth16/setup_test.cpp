@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "prover/systems/groth16/key_shape.h"
 #include "prover/systems/groth16/test_circuits.h"
 
 namespace zkp::prover::systems::groth16 {

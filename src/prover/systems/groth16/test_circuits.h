@@ -4,7 +4,7 @@
 
 #include "base/random.h"
 #include "prover/systems/groth16/at_once.h"
-#include "prover/systems/groth16/trapdoor.h"
+#include "prover/systems/groth16/setup.h"
 
 // This header has circuits, keys and trapdoors for tests and benchmarks.
 namespace zkp::prover::systems::groth16 {

@@ -9,7 +9,7 @@
 #include "prover/circom/formats/prime.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/ntt/domain.h"
-#include "prover/systems/groth16/trapdoor.h"
+#include "prover/systems/groth16/setup.h"
 
 // KnownPowers writes a .ptau from known secrets for tests and benchmarks, much faster than a
 // ceremony. The file lists no contribution, so setups accept it but `powersoftau verify` does not.

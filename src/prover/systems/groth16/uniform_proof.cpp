@@ -4,7 +4,7 @@
 
 #include "prover/circom/constraints/wire_ranges.h"
 #include "prover/math/parallel/loops.h"
-#include "prover/systems/groth16/stopwatch.h"
+#include "prover/systems/groth16/proof_sums.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
@@ -63,7 +63,7 @@ bool UniformPlan::suits(const circom::Witness& witness, const math::Kernels& ker
 template <class Params>
 class UniformPlan::MaskedSum {
  public:
-  MaskedSum(const Sum<Params>& parts, Phase phase, math::JacobianPoint<Params>& point,
+  MaskedSum(const Sum<Params>& parts, ProofPhase phase, math::JacobianPoint<Params>& point,
             ProofSums& sums)
       : parts_(parts), phase_(phase), point_(point), sums_(sums), seeds_(parts.size()) {
     for (auto& seed : seeds_) seed = math::draw_mask_seed(sums.job.random);
@@ -94,7 +94,7 @@ class UniformPlan::MaskedSum {
   }
 
   const Sum<Params>& parts_;
-  Phase phase_;
+  ProofPhase phase_;
   math::JacobianPoint<Params>& point_;
   ProofSums& sums_;
   std::vector<base::Secret<math::MaskSeed>> seeds_;
@@ -109,10 +109,11 @@ base::Status UniformPlan::begin_proof(ProofSums& sums, const circom::Witness& wi
   sums.is_uniform = true;
 
   const bool is_prepared = h_.empty();
-  const MaskedSum<math::G1Params> a(a_, Phase::a, proof.a, sums);
-  const MaskedSum<math::G2Params> b(b_, Phase::b, proof.b, sums);
-  const MaskedSum<math::G1Params> c(c_, is_prepared ? Phase::c_and_h : Phase::c, proof.c, sums);
-  const MaskedSum<math::G1Params> h(h_, Phase::h, proof.c, sums);
+  const MaskedSum<math::G1Params> a(a_, ProofPhase::a, proof.a, sums);
+  const MaskedSum<math::G2Params> b(b_, ProofPhase::b, proof.b, sums);
+  const MaskedSum<math::G1Params> c(c_, is_prepared ? ProofPhase::c_and_h : ProofPhase::c, proof.c,
+                                    sums);
+  const MaskedSum<math::G1Params> h(h_, ProofPhase::h, proof.c, sums);
   const auto add_c = [&]() -> base::Status {
     if (!is_prepared) ZKP_CHECK(c.add_masked_terms(wires));
     ZKP_TRY(RowValues rows, sums.rows({.a = wires.wires, .b = wires.wires, .skips_zeros = false}));

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/circom/formats/swapped_parts.h"
+#include "prover/circom/formats/points.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/pairing/final_exponentiation.h"
 #include "prover/math/pairing/pairing.h"

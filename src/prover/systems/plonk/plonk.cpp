@@ -1,6 +1,6 @@
 #include "prover/systems/plonk/plonk.h"
 
-#include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/systems/plonk/protocol.h"
 
 namespace zkp::prover::systems::plonk::inline ZKP_CURVE {

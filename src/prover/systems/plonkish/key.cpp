@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/circom/formats/points.h"
 #include "prover/circom/formats/prime.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "base/os/large_array.h"
+#include "base/os/pages.h"
 #include "prover/math/msm/runners/thread_runner.h"
 #include "prover/math/pairing/pairing.h"
 

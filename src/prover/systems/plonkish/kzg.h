@@ -5,8 +5,8 @@
 #include <mutex>
 #include <span>
 
+#include "prover/job.h"
 #include "prover/math/msm/uniform/uniform_msm.h"
-#include "prover/progress_meter.h"
 #include "prover/systems/plonkish/polynomial.h"
 
 // This header implements KZG commitments (Kate, Zaverucha, Goldberg 2010): p commits as p(tau) G1.

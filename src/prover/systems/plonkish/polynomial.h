@@ -4,7 +4,7 @@
 #include <span>
 #include <utility>
 
-#include "base/os/large_array.h"
+#include "base/os/pages.h"
 #include "prover/systems/plonkish/block.h"
 
 // This header computes with polynomials over Fr, as lists of coefficients with the constant first.

@@ -6,7 +6,7 @@
 
 #include "prover/engine/systems.h"
 #include "prover/engine/this_curve.h"
-#include "prover/systems/groth16/formats/stored_key.h"
+#include "prover/systems/groth16/formats/zkey.h"
 #include "prover/tools/setups/key_setups.h"
 #include "prover/tools/solidity/key_in_contract.h"
 
@@ -28,7 +28,7 @@ base::Result<AuditedKey> read_key(const AuditedFile& file, AuditedKey::Form form
     const auto& system =
         engine::system_named(engine::this_curve(), engine::system_of_key(file.bytes).name());
     ZKP_TRY(std::string json, system.verification_key_json(file.bytes));
-    const auto stored = systems::groth16::StoredKey::open(file.bytes);
+    const auto stored = systems::groth16::open_stored_key(file.bytes);
     return AuditedKey{file, form, key_setup_of(system), std::move(json),
                       stored.ok() && (*stored)->is_from_arkworks};
   }

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "prover/tools/audit/audit.h"
+#include "prover/tools/audit_report.h"
 #include "prover/tools/key_setup.h"
 #include "statement/proof_systems.h"
 

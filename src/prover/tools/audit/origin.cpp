@@ -5,7 +5,6 @@
 #include "prover/circom/formats/ptau_layout.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/r1cs_layout.h"
-#include "prover/engine/curve.h"
 #include "prover/engine/this_curve.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"

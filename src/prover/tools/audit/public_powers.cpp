@@ -7,7 +7,7 @@
 #include "base/crypto/blake2b.h"
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "prover/progress_meter.h"
+#include "prover/job.h"
 #include "prover/tools/audit/public_hashes.h"
 
 namespace zkp::prover::tools::audit {

@@ -1,5 +1,5 @@
 #include "base/assert.h"
-#include "prover/circom/constraints/satisfaction.h"
+#include "prover/circom/constraints/constraint_system.h"
 #include "prover/tools/explain/explain.h"
 #include "prover/tools/explain/fit.h"
 #include "prover/tools/explain/test_circuit.h"

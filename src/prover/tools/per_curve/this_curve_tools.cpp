@@ -1,7 +1,7 @@
 // Implements CurveTools and WitnessTools for the curve that this folder is compiled for.
 #include <algorithm>
 
-#include "prover/circom/constraints/satisfaction.h"
+#include "prover/circom/constraints/constraint_system.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/r1cs_export.h"
 #include "prover/circom/formats/wtns.h"

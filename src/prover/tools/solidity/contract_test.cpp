@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 
 #include "prover/circom/formats/test_files.h"
+#include "prover/systems/groth16/formats/calldata.h"
 #include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/solidity.h"
 #include "prover/systems/groth16/formats/zkey.h"
 
 namespace zkp::prover::tools::solidity {

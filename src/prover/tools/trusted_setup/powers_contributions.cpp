@@ -4,9 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "base/hex.h"
 #include "prover/circom/formats/points.h"
+#include "prover/math/curves/curve_constants.h"
 #include "prover/math/points/complete_point.h"
-#include "prover/tools/trusted_setup/first_challenge.h"
 
 namespace zkp::prover::tools::trusted_setup::inline ZKP_CURVE {
 namespace {
@@ -162,6 +163,15 @@ G2Affine proof_base(std::uint8_t what, const TranscriptHash& challenge,
   transcript.add_point(g1.from);
   transcript.add_point(g1.to);
   return math::ChaCha(transcript.finish()).draw_g2();
+}
+
+TranscriptHash first_challenge(std::uint32_t power) {
+  using math::curve_constants::kFirstChallenges;
+  static_assert(std::size(kFirstChallenges) == kMaxPower);
+  ZKP_ASSERT(power >= 1 && power <= kMaxPower);
+  TranscriptHash hash{};
+  std::ranges::copy(base::from_hex(kFirstChallenges[power - 1]).value(), hash.begin());
+  return hash;
 }
 
 }  // namespace zkp::prover::tools::trusted_setup::inline ZKP_CURVE

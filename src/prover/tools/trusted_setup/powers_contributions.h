@@ -1,11 +1,12 @@
 #pragma once
 
 #include <array>
+#include <cstdint>
 #include <vector>
 
 #include "base/secret.h"
 #include "prover/circom/formats/ptau_layout.h"
-#include "prover/math/pairing/same_ratio.h"
+#include "prover/math/pairing/pairing.h"
 #include "prover/tools/powers_of_tau.h"
 #include "prover/tools/trusted_setup/parameters.h"
 #include "prover/tools/trusted_setup/resumed_hash.h"
@@ -68,5 +69,9 @@ ContributorKey draw_key(math::ChaCha& generator, const TranscriptHash& challenge
 // Returns the point of G2 that a proof multiplies by its secret. `what` is kTau, kAlpha or kBeta.
 G2Affine proof_base(std::uint8_t what, const TranscriptHash& challenge,
                     const Multiplication<G1Affine>& g1);
+
+// Returns the hash of the initial powers of a ceremony, which are all generators. REQUIRES: 1 <=
+// power <= kMaxPower.
+TranscriptHash first_challenge(std::uint32_t power);
 
 }  // namespace zkp::prover::tools::trusted_setup::inline ZKP_CURVE

@@ -6,12 +6,12 @@
 #include <fmt/format.h>
 
 #include "base/size.h"
+#include "prover/job.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/ntt/roots.h"
 #include "prover/math/parallel/loops.h"
-#include "prover/progress_meter.h"
-#include "prover/tools/trusted_setup/first_challenge.h"
 #include "prover/tools/trusted_setup/powers_chain.h"
+#include "prover/tools/trusted_setup/powers_contributions.h"
 #include "prover/tools/trusted_setup/powers_sections.h"
 
 // All checks of points use the polynomials p_d(X) = 1 + rho X + ... + (rho X)^(d - 1) for one

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <string>
 
 #include <fmt/format.h>
 
@@ -39,6 +40,12 @@ base::Status check_file_header(base::ByteView file, const FileKind& kind) {
                     fmt::format("file has {} sections, want at most {}", count, kMaxSections));
   }
   return {};
+}
+
+std::string title_of_protocol(std::uint32_t id) {
+  if (id == kGroth16Key) return "Groth16";
+  if (id == kPlonkKey) return "PLONK";
+  return id == kFflonkKey ? "FFLONK" : fmt::format("protocol {}", id);
 }
 
 }  // namespace
@@ -125,6 +132,19 @@ void ContainerWriter::write(base::ByteView bytes) {
   ZKP_ASSERT(bytes.size() <= out_.size() - position_);
   if (!bytes.empty()) std::memcpy(out_.data() + position_, bytes.data(), bytes.size());
   position_ += bytes.size();
+}
+
+base::Result<std::uint32_t> zkey_protocol(const Container& file) {
+  ZKP_TRY(const base::ByteView section, file.section(1, sizeof(std::uint32_t)));
+  return base::load_le<std::uint32_t>(section.data());
+}
+
+base::Status check_zkey_protocol(const Container& file, std::uint32_t wanted) {
+  ZKP_TRY(const std::uint32_t id, zkey_protocol(file));
+  if (id == wanted) return {};
+  return file.error(fmt::format("want a key for {}, got one for {}", title_of_protocol(wanted),
+                                title_of_protocol(id)),
+                    base::Reason::wrong_file);
 }
 
 }  // namespace zkp::prover::circom

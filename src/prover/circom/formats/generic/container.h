@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstdint>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -90,5 +91,13 @@ class ContainerWriter {
   std::size_t position_ = 0;
   std::size_t section_end_;
 };
+
+// Section 1 of a .zkey names its proof system.
+
+inline constexpr std::uint32_t kGroth16Key = 1, kPlonkKey = 2, kFflonkKey = 10;
+
+base::Result<std::uint32_t> zkey_protocol(const Container& file);
+// Fails unless the key is for the proof system `wanted`. The error names both systems.
+base::Status check_zkey_protocol(const Container& file, std::uint32_t wanted);
 
 }  // namespace zkp::prover::circom

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/circom/formats/generic/container.h"
 
 namespace zkp::prover::circom {
 namespace {

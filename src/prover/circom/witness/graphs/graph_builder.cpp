@@ -134,8 +134,8 @@ void GraphBuilder::find_wires_of(std::span<DeclaredInput> inputs) const {
   }
 }
 
-base::Result<GraphFile> GraphBuilder::finish(std::span<const std::uint32_t> wires,
-                                             GraphInputs inputs) && {
+base::Result<CompiledGraph> GraphBuilder::finish(std::span<const std::uint32_t> wires,
+                                                 GraphInputs inputs) && {
   if (wires.size() > max_nodes_)
     return module_over_limit("the number of the graph's wires", wires.size(), max_nodes_);
   for (const std::uint32_t index : wires) {
@@ -156,16 +156,16 @@ base::Result<GraphFile> GraphBuilder::finish(std::span<const std::uint32_t> wire
   if (end > kMaxSlots) return module_over_limit("the number of the graph's inputs", end, kMaxSlots);
   if (first == 0 || min_slot_ < first || max_slot_ >= end)
     return invalid_module("the graph uses an input that it does not declare");
-  GraphFile file;
-  file.first_slot_ = static_cast<std::uint32_t>(first);
-  for (DeclaredInput& input : inputs.declared) input.position = input.signal - file.first_slot_;
+  CompiledGraph file;
+  file.first_slot = static_cast<std::uint32_t>(first);
+  for (DeclaredInput& input : inputs.declared) input.position = input.signal - file.first_slot;
   find_wires_of(inputs.declared);
-  file.inputs_ = {std::move(inputs.declared), static_cast<std::uint32_t>(end - first)};
-  if (!file.inputs_.are_known())
+  file.inputs = {std::move(inputs.declared), static_cast<std::uint32_t>(end - first)};
+  if (!file.inputs.are_known())
     return invalid_module("the inputs of the graph overlap, or have a gap between them");
-  file.names_ = std::move(inputs.names);
+  file.names = std::move(inputs.names);
   const Signal all_slots{.size = end};
-  ZKP_TRY(file.steps_, about(base::Subject::wasm, to_steps(unrolled_, {&all_slots, 1})));
+  ZKP_TRY(file.steps, about(base::Subject::wasm, to_steps(unrolled_, {&all_slots, 1})));
   return file;
 }
 

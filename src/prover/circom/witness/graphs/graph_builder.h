@@ -1,7 +1,7 @@
 #pragma once
 
-#include "prover/circom/witness/graphs/graph_file.h"
 #include "prover/circom/witness/inputs/wasm_reader.h"
+#include "prover/circom/witness/unrolled/steps.h"
 
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 
@@ -10,6 +10,14 @@ struct GraphInputs {
   // Each input has its first slot in `signal`. The builder sets `position` and `number`.
   std::vector<DeclaredInput> declared;
   std::vector<std::string> names;  // These are the names of signals and buses, without fields.
+};
+
+// What the reader of each format returns.
+struct CompiledGraph {
+  DeclaredInputs inputs;
+  std::vector<std::string> names;  // Not all formats have the names of the inputs.
+  std::uint32_t first_slot = 0;    // The steps take this many unused values before the inputs.
+  Steps steps;
 };
 
 // Fails unless a graph with this prime is for Fr. A graph without a prime is for BN254.
@@ -44,7 +52,7 @@ class GraphBuilder {
   base::Status add(NodeId expression);
 
   // `wires` has the file's node for each wire.
-  base::Result<GraphFile> finish(std::span<const std::uint32_t> wires, GraphInputs inputs) &&;
+  base::Result<CompiledGraph> finish(std::span<const std::uint32_t> wires, GraphInputs inputs) &&;
 
  private:
   explicit GraphBuilder(std::size_t max_nodes) : max_nodes_(max_nodes) {}

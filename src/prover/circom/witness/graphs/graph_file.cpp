@@ -29,22 +29,23 @@ bool GraphFile::recognizes(base::ByteView file) {
 base::Result<GraphFile> GraphFile::read(base::ByteView file, const Limits& limits) {
   if (file.size() > limits.module_bytes)
     return module_over_limit("the size of the graph", file.size(), limits.module_bytes);
-  return is_witnesscalc_graph(file) ? read_witnesscalc_graph(file, limits)
-                                    : read_witness_rs_graph(file, limits);
+  ZKP_TRY(CompiledGraph graph, is_witnesscalc_graph(file) ? read_witnesscalc_graph(file, limits)
+                                                          : read_witness_rs_graph(file, limits));
+  return GraphFile(std::move(graph));
 }
 
 base::Result<Witness> GraphFile::calculate(const Inputs& inputs, bool is_uniform,
                                            const math::Kernels* kernels) const {
   ZKP_CHECK(check_inputs(inputs));
-  const auto arranged = inputs_.arrange(inputs);
+  const auto arranged = graph_.inputs.arrange(inputs);
   if (!arranged.ok()) {
     base::Error error = arranged.error();
-    error.message += text_of_missing(names_, inputs);
+    error.message += text_of_missing(graph_.names, inputs);
     return error;
   }
-  base::SecretVector<Uint256> slots(first_slot_ + arranged->size());
-  std::ranges::copy(arranged->reveal(), slots.reveal_mutable().begin() + first_slot_);
-  auto witness = run(steps_, slots.reveal(), is_uniform, kernels);
+  base::SecretVector<Uint256> slots(graph_.first_slot + arranged->size());
+  std::ranges::copy(arranged->reveal(), slots.reveal_mutable().begin() + graph_.first_slot);
+  auto witness = run(graph_.steps, slots.reveal(), is_uniform, kernels);
   ZKP_ASSERT(witness.has_value());  // A graph has no checks.
   return *std::move(witness);
 }

@@ -1,9 +1,6 @@
 #pragma once
 
-#include <string>
-#include <vector>
-
-#include "prover/circom/witness/unrolled/steps.h"
+#include "prover/circom/witness/graphs/graph_builder.h"
 
 // Witness graphs, which some projects ship in place of a .wasm. A graph is a witness program that
 // another tool has unrolled, and it has lost the circuit's assertions. We read two formats: that of
@@ -19,8 +16,8 @@ class GraphFile {
   // if it exceeds the limits. REQUIRES: recognizes(file) is true.
   static base::Result<GraphFile> read(base::ByteView file, const Limits& limits = {});
 
-  [[nodiscard]] const DeclaredInputs& inputs() const { return inputs_; }
-  [[nodiscard]] const Steps& steps() const { return steps_; }
+  [[nodiscard]] const DeclaredInputs& inputs() const { return graph_.inputs; }
+  [[nodiscard]] const Steps& steps() const { return graph_.steps; }
 
   // Calculates a witness, which violates the constraints if the circuit rejects these inputs. Fails
   // with invalid_argument if their names or sizes are wrong. See run() for the options.
@@ -28,13 +25,9 @@ class GraphFile {
                                                 const math::Kernels* kernels = nullptr) const;
 
  private:
-  friend class GraphBuilder;
-  GraphFile() = default;
+  explicit GraphFile(CompiledGraph graph) : graph_(std::move(graph)) {}
 
-  DeclaredInputs inputs_;
-  std::vector<std::string> names_;  // Not all formats have the names of the inputs.
-  std::uint32_t first_slot_ = 0;    // The steps take this many unused values before the inputs.
-  Steps steps_;
+  CompiledGraph graph_;
 };
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

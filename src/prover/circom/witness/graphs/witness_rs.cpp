@@ -89,7 +89,7 @@ bool is_witness_rs_graph(base::ByteView file) {
          std::ranges::equal(reader.block(), kOne);
 }
 
-base::Result<GraphFile> read_witness_rs_graph(base::ByteView file, const Limits& limits) {
+base::Result<CompiledGraph> read_witness_rs_graph(base::ByteView file, const Limits& limits) {
   ZKP_CHECK(check_prime_of_graph({}));
   const base::Error incomplete = invalid_module("the graph is incomplete, or its end is damaged");
   WasmReader reader(file);

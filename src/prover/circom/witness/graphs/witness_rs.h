@@ -8,6 +8,6 @@
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 
 bool is_witness_rs_graph(base::ByteView file);
-base::Result<GraphFile> read_witness_rs_graph(base::ByteView file, const Limits& limits);
+base::Result<CompiledGraph> read_witness_rs_graph(base::ByteView file, const Limits& limits);
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

@@ -183,7 +183,7 @@ base::Result<Metadata> read_metadata(base::ByteView message) {
 
 bool is_witnesscalc_graph(base::ByteView file) { return base::as_text(file).starts_with(kMagic); }
 
-base::Result<GraphFile> read_witnesscalc_graph(base::ByteView file, const Limits& limits) {
+base::Result<CompiledGraph> read_witnesscalc_graph(base::ByteView file, const Limits& limits) {
   const base::Error incomplete = invalid_module("the graph is incomplete, or its end is damaged");
   if (file.size() < kHeadBytes + 8) return incomplete;
   const std::string version = printable(file.subspan(kMagic.size()), kVersionBytes);

@@ -10,7 +10,7 @@
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 
 bool is_witnesscalc_graph(base::ByteView file);
-base::Result<GraphFile> read_witnesscalc_graph(base::ByteView file, const Limits& limits);
+base::Result<CompiledGraph> read_witnesscalc_graph(base::ByteView file, const Limits& limits);
 
 // Reads the part of the metadata in which version 2 describes the inputs and their buses.
 base::Result<GraphInputs> read_witnesscalc_signals(base::ByteView bytes);

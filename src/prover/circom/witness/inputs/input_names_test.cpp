@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "base/os/large_vector.h"
+#include "base/os/large_pages.h"
 #include "prover/circom/witness/inputs/name_hash.h"
 
 namespace zkp::prover::circom::witness {

@@ -3,7 +3,6 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "prover/circom/input_options.h"
 #include "prover/circom/witness.h"
 #include "prover/math/field/field.h"
 

@@ -6,7 +6,7 @@
 
 #include "base/heap_sort.h"
 #include "prover/math/msm/msm_scalars.h"
-#include "prover/math/msm/runners/request.h"
+#include "prover/math/msm/runners/executor.h"
 #include "prover/math/msm/runners/slices.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {

@@ -1,6 +1,5 @@
 #include "prover/math/msm/runners/executor.h"
 
-#include "prover/math/msm/runners/request.h"
 #include "prover/math/msm/table_msm.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {

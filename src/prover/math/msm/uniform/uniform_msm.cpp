@@ -3,8 +3,8 @@
 #include <bit>
 #include <optional>
 
-#include "base/os/large_vector.h"
-#include "base/wiped_stack.h"
+#include "base/os/large_pages.h"
+#include "base/secret.h"
 #include "prover/math/msm/uniform/bit_sums.h"
 #include "prover/math/msm/uniform/masks.h"
 #include "prover/math/parallel/loops.h"

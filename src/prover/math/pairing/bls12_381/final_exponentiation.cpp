@@ -1,7 +1,5 @@
 #include "prover/math/pairing/final_exponentiation.h"
 
-#include "prover/math/field/fq12.h"
-
 // This file implements pairing/final_exponentiation.h for BLS12-381.
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {

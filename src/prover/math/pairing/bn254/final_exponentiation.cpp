@@ -1,7 +1,6 @@
 #include "prover/math/pairing/final_exponentiation.h"
 
-#include "prover/math/field/fq12.h"
-#include "prover/math/points/frobenius.h"
+#include "prover/math/points/endomorphism.h"
 #include "prover/math/points/signed_digits.h"
 
 // This file implements pairing/final_exponentiation.h for BN254.

@@ -1,5 +1,4 @@
 #include "prover/math/points/endomorphism.h"
-#include "prover/math/points/frobenius.h"
 
 // This file implements is_in_subgroup() of points/point.h for BLS12-381. The tests are from Scott,
 // "A note on group membership tests for G1, G2 and GT on BLS pairing-friendly curves" (ePrint

@@ -1,4 +1,4 @@
-#include "prover/math/points/frobenius.h"
+#include "prover/math/points/endomorphism.h"
 
 // This file implements is_in_subgroup() of points/point.h for BN254, whose G1 has no cofactor.
 namespace zkp::prover::math::inline ZKP_CURVE {

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "prover/circom/formats/r1cs.h"
+#include "prover/job.h"
 #include "prover/math/ntt/point_ntt.h"
 #include "prover/math/ntt/roots.h"
-#include "prover/progress_meter.h"
 #include "prover/systems/groth16/formats/arkworks_key.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/zkey.h"

@@ -6,9 +6,9 @@
 #include <fmt/format.h>
 
 #include "prover/circom/formats/generic/r1cs_header.h"
+#include "prover/circom/formats/prime.h"
 #include "prover/math/field/prime_name.h"
 #include "prover/math/ntt/roots.h"
-#include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/key_shape.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -301,11 +301,6 @@ bool is_arkworks_key(base::ByteView file) { return find_key(file).has_value(); }
 bool is_arkworks_key_of_this_curve(base::ByteView file) {
   const std::optional<KeyStart> start = find_key(file);
   return start && start->has_this_curve();
-}
-
-bool has_mark_of_arkworks(base::ByteView contributions) {
-  return contributions.size() == kCircuitHashBytes + 4 &&
-         base::as_text(contributions).starts_with(kMarkOfArkworks);
 }
 
 base::Result<VerifyingKey> read_head_of_arkworks_key(base::ByteView head) {

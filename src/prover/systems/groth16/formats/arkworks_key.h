@@ -11,11 +11,6 @@
 // of n rows, H has n points with circom's reduction, and n - 1 with arkworks' own.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
-// A .zkey that was converted from such a key has these letters at the start of its circuit hash.
-// The next byte is 1 if its rows were moved, and the others are 0.
-inline constexpr std::string_view kMarkOfArkworks = "arkworks";
-bool has_mark_of_arkworks(base::ByteView contributions);
-
 // Over BLS12-381, arkworks takes its roots of unity from another generator of Fr than snarkjs, so
 // its domain has another order. Its row i is our row i * to_ours, and our row i its row
 // i * to_theirs, modulo the domain's size. The same holds for the domain of twice the size.

@@ -1,9 +1,10 @@
 // Writes a proof as the arguments of its Solidity verifier.
+#include "prover/systems/groth16/formats/calldata.h"
+
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "prover/circom/formats/json_values.h"
-#include "prover/systems/groth16/formats/solidity.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {

@@ -7,13 +7,15 @@
 
 #include <fmt/format.h>
 
-#include "base/os/eviction.h"
+#include "base/os/file.h"
 #include "prover/circom/formats/points.h"
 #include "prover/circom/formats/r1cs_layout.h"
 #include "prover/math/msm/msm.h"
-#include "prover/math/pairing/same_ratio.h"
+#include "prover/math/pairing/pairing.h"
 #include "prover/systems/groth16/formats/stored_key.h"
-#include "prover/systems/groth16/key_scalars.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/key_shape.h"
+#include "prover/systems/groth16/setup.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
@@ -326,7 +328,7 @@ bool has_header_of(const ProvingKeyHeader& header, const Trapdoor& trapdoor,
 base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1cs,
                                                base::ByteView zkey_file,
                                                const CircuitCheckOptions& options) {
-  ZKP_TRY(const auto zkey, StoredKey::open(zkey_file));
+  ZKP_TRY(const auto zkey, open_stored_key(zkey_file));
   ZKP_TRY(const ProvingKeyHeader header, zkey->read_checked_header());
   CircuitFacts facts{.verifying = header.verifying, .sizes = zkey->sizes};
   const KeyComparison checker(*zkey, options);
@@ -338,7 +340,7 @@ base::Result<CircuitFacts> check_circuit_files(std::optional<base::ByteView> r1c
 base::Status check_development_key(const circom::ConstraintSystem& system, base::ByteView zkey_file,
                                    base::ByteView trapdoor_bytes,
                                    const CircuitCheckOptions& options) {
-  ZKP_TRY(const auto zkey, StoredKey::open(zkey_file));
+  ZKP_TRY(const auto zkey, open_stored_key(zkey_file));
   ZKP_TRY(const ProvingKeyHeader header, zkey->read_header());
   base::Secret<Trapdoor> trapdoor;
   if (trapdoor_bytes.size() == sizeof(Trapdoor))
@@ -366,7 +368,7 @@ base::Status check_development_key(const circom::ConstraintSystem& system, base:
 
 base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey_file,
                                      const CircuitCheckOptions& options) {
-  ZKP_TRY(const auto zkey, StoredKey::open(zkey_file));
+  ZKP_TRY(const auto zkey, open_stored_key(zkey_file));
   ZKP_CHECK(check_matrices(KeyComparison(*zkey, options), *zkey, r1cs));
   return {};
 }

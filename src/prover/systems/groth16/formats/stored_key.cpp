@@ -2,15 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "prover/math/pairing/same_ratio.h"
-#include "prover/systems/groth16/formats/arkworks_key.h"
-#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/math/pairing/pairing.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
-
-base::Result<std::unique_ptr<const StoredKey>> StoredKey::open(base::ByteView file) {
-  return is_arkworks_key(file) ? open_arkworks_key(file) : open_zkey(file);
-}
 
 base::Result<ProvingKeyHeader> StoredKey::read_finite_header() const {
   ZKP_TRY(ProvingKeyHeader header, read_header());

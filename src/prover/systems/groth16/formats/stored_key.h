@@ -19,8 +19,6 @@ class StoredKey {
   using AfterPiece = std::function<base::Status(base::ByteView list, base::ByteView piece)>;
   static constexpr std::size_t kPieceBytes = 2 << 20;
 
-  // Checks that the parts have the sizes that they claim. REQUIRES: `file` outlives the result.
-  static base::Result<std::unique_ptr<const StoredKey>> open(base::ByteView file);
   virtual ~StoredKey() = default;
 
   // Reads the header. Each point is checked by itself, and may be infinity.

@@ -16,7 +16,9 @@ base::Result<ProvingKey> read_zkey(base::ByteView file, circom::PointChecks chec
 // REQUIRES: `file` outlives the result.
 base::Result<std::unique_ptr<const StoredKey>> open_zkey(base::ByteView file);
 
-// The next three functions read a key of arkworks too, through StoredKey::open().
+// The next four functions read a key of arkworks too.
+// Checks that the parts have the sizes that they claim. REQUIRES: `file` outlives the result.
+base::Result<std::unique_ptr<const StoredKey>> open_stored_key(base::ByteView file);
 // The lists of a .zkey remain in the file. Without `checks`, their points are not read.
 // REQUIRES: `file` outlives the result.
 base::Result<ProvingKeyView> view_zkey(base::ByteView file,

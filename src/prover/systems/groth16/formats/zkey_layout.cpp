@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/systems/groth16/formats/arkworks_key.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -164,6 +164,11 @@ base::Status ZkeyLayout::check_contributions() const {
         fmt::format("section 10 has {} bytes after its last contribution", rest.size()));
   }
   return {};
+}
+
+bool has_mark_of_arkworks(base::ByteView contributions) {
+  return contributions.size() == kCircuitHashBytes + 4 &&
+         base::as_text(contributions).starts_with(kMarkOfArkworks);
 }
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -27,6 +27,11 @@ inline constexpr std::size_t kZkeyTermBytes = 3 * 4 + 32;
 // them up to order 2^28.
 inline constexpr std::uint32_t kMaxDomainLog2 = 27;
 
+// A .zkey that was converted from a key of arkworks has these letters at the start of its circuit hash.
+// The next byte is 1 if its rows were moved, and the others are 0.
+inline constexpr std::string_view kMarkOfArkworks = "arkworks";
+bool has_mark_of_arkworks(base::ByteView contributions);
+
 // An entry of section 4. `coefficient` points into the file.
 struct ZkeyTerm {
   std::uint32_t matrix, row, wire;

@@ -123,9 +123,13 @@ base::Result<std::unique_ptr<const StoredKey>> open_zkey(base::ByteView bytes) {
   return {std::make_unique<StoredZkey>(std::move(layout))};
 }
 
+base::Result<std::unique_ptr<const StoredKey>> open_stored_key(base::ByteView file) {
+  return is_arkworks_key(file) ? open_arkworks_key(file) : open_zkey(file);
+}
+
 base::Result<ProvingKeyView> view_zkey(base::ByteView bytes,
                                        std::optional<circom::PointChecks> checks) {
-  ZKP_TRY(const auto key, StoredKey::open(bytes));
+  ZKP_TRY(const auto key, open_stored_key(bytes));
   return key->view(checks);
 }
 
@@ -145,13 +149,13 @@ base::Result<ProvingKey> read_zkey(base::ByteView bytes, circom::PointChecks che
 }
 
 base::Result<VerifyingKey> read_zkey_verifying_key(base::ByteView bytes) {
-  ZKP_TRY(const auto key, StoredKey::open(bytes));
+  ZKP_TRY(const auto key, open_stored_key(bytes));
   ZKP_TRY(ProvingKeyHeader header, key->read_checked_header());
   return std::move(header.verifying);
 }
 
 base::Result<KeySizes> read_zkey_sizes(base::ByteView bytes) {
-  ZKP_TRY(const auto key, StoredKey::open(bytes));
+  ZKP_TRY(const auto key, open_stored_key(bytes));
   return key->sizes;
 }
 

@@ -1,7 +1,7 @@
 // Writes a proving key that is in memory as a .zkey.
 #include <array>
 
-#include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-#include "prover/progress_meter.h"
+#include "prover/job.h"
 #include "prover/systems/groth16/preparation/row_points.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {

@@ -6,8 +6,9 @@
 
 #include "prover/math/pairing/pairing.h"
 #include "prover/systems/flaws/findings.h"
-#include "prover/systems/groth16/formats/arkworks_key.h"
 #include "prover/systems/groth16/formats/json.h"
+#include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -101,7 +102,7 @@ base::Status inspect_key(const KeyEvidence& evidence, Findings& findings) {
     }
     return {};
   }
-  ZKP_TRY(const auto key, StoredKey::open(evidence.zkey));
+  ZKP_TRY(const auto key, open_stored_key(evidence.zkey));
   ZKP_TRY(const auto header, key->read_header());
   ZKP_TRY(const auto record,
           inspect_verification_key(header.verifying, key->contributions, findings));

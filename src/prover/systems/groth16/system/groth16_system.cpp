@@ -1,11 +1,11 @@
 #include "prover/systems/groth16/system/groth16_system.h"
 
-#include "prover/circom/formats/generic/zkey_protocol.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/systems/groth16/formats/arkworks_key.h"
+#include "prover/systems/groth16/formats/calldata.h"
 #include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
-#include "prover/systems/groth16/formats/solidity.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/private_proving/client.h"

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "prover/circom/formats/generic/container_stream.h"
+#include "prover/job.h"
 #include "prover/math/msm/scale.h"
-#include "prover/progress_meter.h"
 #include "prover/tools/trusted_setup/groth16/delta.h"
 
 namespace zkp::prover::tools::trusted_setup::inline ZKP_CURVE {

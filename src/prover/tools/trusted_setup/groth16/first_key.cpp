@@ -8,14 +8,14 @@
 
 #include <fmt/format.h>
 
-#include "base/os/eviction.h"
+#include "base/os/file.h"
 #include "base/size.h"
+#include "prover/circom/formats/generic/container.h"
 #include "prover/circom/formats/generic/container_stream.h"
-#include "prover/circom/formats/generic/zkey_protocol.h"
 #include "prover/circom/formats/ptau_layout.h"
 #include "prover/circom/formats/r1cs_layout.h"
+#include "prover/job.h"
 #include "prover/math/parallel/loops.h"
-#include "prover/progress_meter.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/key_shape.h"

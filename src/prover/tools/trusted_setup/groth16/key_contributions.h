@@ -2,7 +2,7 @@
 
 #include <vector>
 
-#include "prover/math/pairing/same_ratio.h"
+#include "prover/math/pairing/pairing.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/tools/trusted_setup/parameters.h"
 #include "prover/tools/trusted_setup/transcript.h"

@@ -7,6 +7,7 @@
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_json.h"
+#include "prover/systems/groth16/key_shape.h"
 #include "prover/systems/groth16/system/groth16_system.h"
 #include "prover/tools/trusted_setup/groth16/bellman.h"
 #include "prover/tools/trusted_setup/groth16/circuit_hash.h"
@@ -149,7 +150,7 @@ class Groth16Setup final : public KeySetup {
   // Each public signal has one term in a row of its own. The key has no matrix C, but IC[i] is
   // (beta A_i + alpha B_i + C_i) / gamma, so a pairing shows whether C_i is zero.
   base::Result<WireUses> wire_uses(base::ByteView zkey) const override {
-    ZKP_TRY(const auto stored, groth16::StoredKey::open(zkey));
+    ZKP_TRY(const auto stored, groth16::open_stored_key(zkey));
     ZKP_TRY(const auto header, stored->read_header());
     const groth16::VerifyingKey& key = header.verifying;
     std::vector<std::uint64_t> term_counts(key.ic.size());

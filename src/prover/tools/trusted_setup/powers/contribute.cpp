@@ -5,9 +5,8 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
-#include "prover/progress_meter.h"
+#include "prover/job.h"
 #include "prover/tools/trusted_setup/powers/exchange.h"
-#include "prover/tools/trusted_setup/powers/multiply.h"
 #include "prover/tools/trusted_setup/powers/next_ptau.h"
 #include "prover/tools/trusted_setup/powers_chain.h"
 

@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "base/size.h"
-#include "prover/progress_meter.h"
+#include "prover/job.h"
 #include "prover/tools/trusted_setup/powers/exchange.h"
-#include "prover/tools/trusted_setup/powers/history.h"
 #include "prover/tools/trusted_setup/powers/ptau_heads.h"
 #include "prover/tools/trusted_setup/powers_chain.h"
 #include "prover/tools/trusted_setup/powers_sections.h"

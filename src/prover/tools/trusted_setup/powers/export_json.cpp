@@ -7,7 +7,7 @@
 #include "base/size.h"
 #include "prover/circom/formats/generic/json_stream.h"
 #include "prover/circom/formats/prime.h"
-#include "prover/progress_meter.h"
+#include "prover/job.h"
 #include "prover/tools/trusted_setup/powers/copies.h"
 #include "prover/tools/trusted_setup/powers_contributions.h"
 #include "prover/tools/trusted_setup/powers_sections.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "prover/progress_meter.h"
+#include "prover/job.h"
 #include "prover/tools/trusted_setup/pieces.h"
 #include "prover/tools/trusted_setup/powers_sections.h"
 #include "prover/tools/trusted_setup/transcript.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/size.h"
-#include "prover/progress_meter.h"
+#include "prover/job.h"
 #include "prover/tools/trusted_setup/powers/exchange.h"
 #include "prover/tools/trusted_setup/powers/ptau_heads.h"
 

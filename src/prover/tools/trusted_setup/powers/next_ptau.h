@@ -4,7 +4,7 @@
 
 #include "base/os/new_file.h"
 #include "prover/tools/trusted_setup/pieces.h"
-#include "prover/tools/trusted_setup/powers/history.h"
+#include "prover/tools/trusted_setup/powers_chain.h"
 #include "prover/tools/trusted_setup/powers_sections.h"
 
 namespace zkp::prover::tools::trusted_setup::powers::inline ZKP_CURVE {

@@ -1,10 +1,10 @@
 #include "prover/tools/trusted_setup/powers/phase_1.h"
 
 #include "prover/systems/flaws/ceremony_record.h"
-#include "prover/tools/trusted_setup/first_challenge.h"
 #include "prover/tools/trusted_setup/powers/contribute.h"
 #include "prover/tools/trusted_setup/powers/copies.h"
 #include "prover/tools/trusted_setup/powers/lagrange_writer.h"
+#include "prover/tools/trusted_setup/powers_contributions.h"
 #include "prover/tools/trusted_setup/verify_powers.h"
 
 namespace zkp::prover::tools::trusted_setup::powers::inline ZKP_CURVE {

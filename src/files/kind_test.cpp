@@ -1,4 +1,4 @@
-#include "files/foreign_kind.h"
+#include "files/kind.h"
 
 #include <gtest/gtest.h>
 

@@ -5,6 +5,7 @@
 #include <mutex>
 #include <string>
 
+#include "files/held_file.h"
 #include "prover/engine/prepared.h"
 
 namespace zkp::bindings {
@@ -51,6 +52,18 @@ class KeyCache {
   mutable std::mutex mutex_;
   mutable base::Result<std::shared_ptr<const InUse>> in_use_ =
       base::Error{base::ErrorCode::not_found, "the key has no cache"};
+};
+
+// A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
+struct HeldKey {
+  static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
+  // Loads a key, and the cache in PATH.prepared if that is valid. Errors name the file.
+  static base::Result<HeldKey> open(const char* path, const prover::Job& job);
+
+  files::HeldFile file;
+  std::unique_ptr<const prover::systems::LoadedKey> key;
+  std::unique_ptr<KeyCache> cache;
+  prover::systems::Flaws flaws;
 };
 
 }  // namespace zkp::bindings

@@ -1,4 +1,4 @@
-#include "prover/tools/trusted_setup/first_challenge.h"
+#include "prover/tools/trusted_setup/powers_contributions.h"
 
 #include <cstdlib>
 

@@ -1,4 +1,4 @@
-#include "bindings/key_cache.h"
+#include "bindings/held_key.h"
 
 #include <utility>
 
@@ -59,6 +59,20 @@ base::Result<std::shared_ptr<const KeyCache::InUse>> KeyCache::in_use() const {
     in_use_ = unusable((*in_use_)->name, {base::ErrorCode::data_loss, "it gave an invalid proof"});
   }
   return in_use_;
+}
+
+base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
+  ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
+  auto cache = std::make_unique<KeyCache>(*key);
+  ZKP_TRY(auto flaws, prover::engine::find_flaws({.zkey = file.bytes()}));
+  return HeldKey{std::move(file), std::move(key), std::move(cache), std::move(flaws)};
+}
+
+base::Result<HeldKey> HeldKey::open(const char* path, const prover::Job& job) {
+  ZKP_TRY(auto file, files::HeldFile::read(path, files::Kind::zkey));
+  ZKP_TRY_FILE(HeldKey held, path, load(std::move(file), job.threads));
+  held.cache->use_beside(path, job);
+  return held;
 }
 
 }  // namespace zkp::bindings
