@@ -168,7 +168,7 @@ class StateMachine {
   // REQUIRES: `now` never decreases.
   Effects on(Event event, Time now);
 
-  // Returns the time at which to call on(Tick). An event may bring it forward.
+  // Returns the time at which to call on(TimerFired). An event may bring it forward.
   [[nodiscard]] Time next_tick() const;
 
   // Returns the first message of a new stream. Later changes are sent on that stream, or appear in

@@ -24,7 +24,7 @@ bool omits_range_check(const AuditedKey& key, const SourceTokens& code) {
   if (code.has("mstore(add(input, #), signal)")) {
     return !code.has("lt(signal, r)") && !code.has("lt(signal, R)");
   }
-  // Those of the data formats 1 and 2 have this one, and may still be deployed.
+  // Its earlier contracts have this one, and may still be deployed.
   if (code.has("calldataload(add(signals, i))")) {
     return !code.has("lt(calldataload(add(signals, i)), R)");
   }
