@@ -139,8 +139,8 @@ export class Instance {
     if (this.lacksRandomness) return new ZkpError("no_prover", NO_RANDOMNESS);
     // A page's policy has kept the engine from starting a witness program.
     if (trap instanceof WebAssembly.CompileError || trap instanceof EvalError) return new ZkpError("no_prover", refusalMessage(trap));
-    // By text: engines tell a lack of memory from an overflow of the stack in no other way.
-    if (trap instanceof RangeError && /alloc|memory/i.test(trap.message)) return this.outOfMemory();
+    // Engines have this one class for an array that they cannot allocate, and for a stack that is full.
+    if (trap instanceof RangeError) return new ZkpError("out_of_memory", `${this.outOfMemory().message} (${trap})`);
     return new ZkpError("crashed", `the prover's WebAssembly has stopped: ${trap}`);
   }
 
