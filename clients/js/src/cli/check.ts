@@ -13,7 +13,7 @@ import { survey, type Finding, type Survey } from "./project/survey.js";
 import { describeVariables, findNeededVariables, type NeededVariable } from "./project/variables.js";
 
 /** What `zkp-network check --json` prints. */
-interface Report extends Survey {
+interface ProjectReport extends Survey {
   project: string;
   manager: string;
   proofs: Place & { why: string };
@@ -37,7 +37,7 @@ function explain(place: Place): string {
 }
 
 // The command is a link, or with pnpm and on Windows a script that names the file.
-function commandOwner({ root }: Project): Report["command"] {
+function commandOwner({ root }: Project): ProjectReport["command"] {
   const path = join(root.folder, "node_modules/.bin/snarkjs");
   if (!existsSync(path)) return null;
   const file = "dist/cjs/cli.cjs";
@@ -66,12 +66,12 @@ function stepsFor({ source, ...rest }: Omit<Plan, "source"> & Partial<Plan>): st
   return direct && isOurs(direct) && isDone ? [] : [install];
 }
 
-function exitStatus({ steps, proofs, copies, requests }: Report): number {
+function exitStatus({ steps, proofs, copies, requests }: ProjectReport): number {
   if (steps.length > 0 || proofs.place === "nowhere") return 1;
   return copies.length > 0 || requests.some(({ keeps }) => keeps) ? 3 : 0;
 }
 
-function describe(report: Report, requests: string[]): string {
+function describe(report: ProjectReport, requests: string[]): string {
   const section = (title: string, lines: string[]): string[] => (lines.length > 0 ? ["", title, ...lines.map((line) => `  ${line}`)] : []);
   const files = (findings: Finding[]): string[] => findings.map((one) => `${one.package}: ${one.files.join(", ")}`);
   const importers = report.importers.map(
@@ -98,7 +98,7 @@ export async function check(project: Project, asJson: boolean): Promise<number> 
   const [installed, source] = [installedIn(project), findSource(project)];
   const facts = { project, installed, patches: findPatches(project, installed), choices: readChoices(project) };
   const requests = findRequests(facts, source?.spec);
-  const report: Report = {
+  const report: ProjectReport = {
     project: project.root.folder,
     manager: project.manager,
     proofs: { ...place, why: explain(place) },

@@ -35,7 +35,7 @@ impl Curve for ark_bls12_381::Bls12_381 {
 }
 
 pub fn to_arkworks<C: Curve>(proved: &Proved) -> Result<(Proof<C>, Vec<C::ScalarField>)> {
-    let file = File::new::<C>(&proved.proof, "proof")?;
+    let file = JsonFile::new::<C>(&proved.proof, "proof")?;
     let proof = Proof { a: file.point("pi_a")?, b: file.point("pi_b")?, c: file.point("pi_c")? };
     let signals = proved.public_signals.iter().map(|text| number(text)).collect::<Option<_>>();
     let message = "a public signal is not a decimal number less than r";
@@ -59,7 +59,7 @@ pub fn from_arkworks<C: Curve>(proof: &Proof<C>, public_inputs: &[C::ScalarField
 /// Converts the content of a `verification_key.json`. Fails with the reason `unsafe_key` if anyone
 /// can forge proofs with the key, unless a test sets `ZKP_ALLOW_INSECURE_SETUP=true`.
 pub fn verifying_key<C: Curve>(key: &Value) -> Result<VerifyingKey<C>> {
-    let file = File::new::<C>(key, "verification_key")?;
+    let file = JsonFile::new::<C>(key, "verification_key")?;
     let bases = key["IC"]
         .as_array()
         .filter(|list| !list.is_empty())
@@ -93,12 +93,12 @@ fn refuse_unsafe_key(key: &Value) -> Result<()> {
     Err(Error::invalid(Reason::UnsafeKey, Some("verification_key"), message))
 }
 
-struct File<'a> {
+struct JsonFile<'a> {
     json: &'a Value,
     subject: &'a str,
 }
 
-impl<'a> File<'a> {
+impl<'a> JsonFile<'a> {
     fn new<C: Curve>(json: &'a Value, subject: &'a str) -> Result<Self> {
         for (member, names, reason) in [
             ("protocol", &["groth16"][..], Reason::WrongFile),

@@ -136,11 +136,11 @@ impl Client {
     /// Returns the timing of a circuit's proofs, or `None` while a built-in circuit has no key.
     pub async fn timing_of(&self, circuit: &str) -> Result<Option<Timing>> {
         #[derive(Deserialize)]
-        struct Circuit {
+        struct Registered {
             timing: Option<Timing>,
         }
         let url = self.circuit_url(circuit)?;
-        let Circuit { timing } = self.gateway.call(|http| http.get(&url)).await?;
+        let Registered { timing } = self.gateway.call(|http| http.get(&url)).await?;
         Ok(timing)
     }
 

@@ -14,7 +14,7 @@ import { editYaml } from "./yaml_file.js";
 type RootManifest = Manifest & { "zkp-network"?: Partial<Choices> };
 
 /** How the project has installed this package. */
-export interface Source {
+export interface PackageSource {
   kind: (typeof DEPENDENCY_KINDS)[number];
   name: string;
   /** The dependency specifier that installs this package under any name. A path in it is relative to the root. */
@@ -22,11 +22,11 @@ export interface Source {
 }
 
 export interface Plan extends Facts {
-  source: Source;
+  source: PackageSource;
   requests: Request[];
 }
 
-export function findSource({ root }: Project): Source | undefined {
+export function findSource({ root }: Project): PackageSource | undefined {
   for (const name of ["zkp-network", "snarkjs"]) {
     const kind = DEPENDENCY_KINDS.find((kind) => root.manifest[kind]?.[name]);
     const installed = findPackage(name, join(root.folder, "package.json"));
@@ -55,7 +55,7 @@ function recordChoices(manifest: RootManifest, { project, choices, requests }: P
   });
 }
 
-function setDependency(manifest: Manifest, spec: string, otherwise?: Source["kind"]): string[] {
+function setDependency(manifest: Manifest, spec: string, otherwise?: PackageSource["kind"]): string[] {
   const kinds = DEPENDENCY_KINDS.filter((kind) => manifest[kind]?.snarkjs !== undefined);
   if (kinds.length === 0 && otherwise) kinds.push(otherwise);
   return kinds.flatMap((kind) => setRule((manifest[kind] ??= {}), kind, { path: ["snarkjs"], value: spec }));

@@ -7,7 +7,7 @@ import { filesIn, pathFrom, readIfAllowed, type Installed } from "./installed.js
 import type { Project } from "./project.js";
 import { hasProver } from "./survey.js";
 
-interface Source {
+interface SourceFile {
   /** The path is relative to the package. */
   path: string;
   text: string;
@@ -68,7 +68,7 @@ function scriptsIn(project: Project, folder: string): string[] {
 }
 
 /** The package's source files and scripts. Copies of snarkjs are left out, because they mention everything. */
-export function readSources(project: Project, { folder, manifest, isOwn }: Installed): Source[] {
+export function readSources(project: Project, { folder, manifest, isOwn }: Installed): SourceFile[] {
   const { bin = {}, scripts = {} } = manifest as { bin?: string | object; scripts?: object };
   const programs = (typeof bin === "string" ? [bin] : Object.values(bin ?? {})).map((path) => join(folder, String(path)));
   const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile();

@@ -15,7 +15,7 @@ export const MAX_HELD_BYTES = 3 * 2 ** 30;
 
 const CALLS = { key: { holds: "holdsKey", free: "freeKey" }, program: { holds: "holdsProgram", free: "freeProgram" } } as const;
 
-export interface LoadedFile extends Loaded {
+export interface FileInWorker extends Loaded {
   thread: Thread;
   held: Held;
   /** The curve is unknown for a key that does not begin with its header. */
@@ -28,10 +28,10 @@ export interface LoadedFile extends Loaded {
   hasInvalidCache?: boolean;
 }
 
-type Arrived = Pick<LoadedFile, "held" | "curve">;
+type Arrived = Pick<FileInWorker, "held" | "curve">;
 
 /** A file to load into a thread, with the listeners of the loading. */
-export interface Request {
+export interface FileRequest {
   kind: FileKind;
   file: NativeFile;
   thread: Thread;
@@ -61,7 +61,7 @@ async function* counted({ pieces, sizeBytes }: Source, onProgress?: Log<number>)
 
 /** The keys and witness programs that a pool has loaded. They go from their source straight into a worker's memory. */
 export class Files {
-  readonly cache: Cache<LoadedFile>;
+  readonly cache: Cache<FileInWorker>;
   private readonly maxBytes: number;
   /** Counts the witnesses of each loaded program that is not yet unrolled. */
   private readonly witnesses = new Map<Held, { thread: Thread; count: number }>();
@@ -77,13 +77,13 @@ export class Files {
     this.maxBytes = Math.min(MAX_HELD_BYTES, host.memoryBytes / 2);
   }
 
-  lease(request: Request): Promise<Lease<LoadedFile>> {
+  lease(request: FileRequest): Promise<Lease<FileInWorker>> {
     const { kind, file } = request;
     return withErrorContext(fileLabel(kind, file), async () => this.cache.lease(await this.wanted(request)), errorSubject(kind));
   }
 
   /** Replaces the key's cache. After an error, the key is as it was. */
-  async useCache(key: LoadedFile, cache: NativeFile, onProgress?: Log<number>): Promise<void> {
+  async useCache(key: FileInWorker, cache: NativeFile, onProgress?: Log<number>): Promise<void> {
     const { open, openKey = open } = this.host;
     const name = typeof cache === "string" ? cache : CACHE_IN_MEMORY;
     const read = async () => {
@@ -101,19 +101,19 @@ export class Files {
   }
 
   /** Unrolls a program for uniform witnesses, warns if that is not enough, and returns the library's handle. */
-  async makeUniform(program: LoadedFile, name: string): Promise<number> {
+  async makeUniform(program: FileInWorker, name: string): Promise<number> {
     const { handle, warning, memoryBytes } = await withErrorContext(name, () => program.thread.run("makeUniform", [program.held.id]));
     program.held.memoryBytes = memoryBytes;
     if (warning) warnOnce(`${name}: ${warning}`);
     return handle;
   }
 
-  countWitness({ held }: LoadedFile): void {
+  countWitness({ held }: FileInWorker): void {
     const program = this.witnesses.get(held);
     if (program) program.count += 1;
   }
 
-  async unroll({ thread, held }: Pick<LoadedFile, "thread" | "held">, options?: CallOptions): Promise<void> {
+  async unroll({ thread, held }: Pick<FileInWorker, "thread" | "held">, options?: CallOptions): Promise<void> {
     if (this.witnesses.delete(held)) held.memoryBytes = await thread.run("translate", [held.id], options);
   }
 
@@ -124,17 +124,17 @@ export class Files {
     }
   }
 
-  private async wanted(request: Request): Promise<Wanted<LoadedFile>> {
+  private async wanted(request: FileRequest): Promise<Wanted<FileInWorker>> {
     const { kind, file, thread } = request;
     const place = `${kind} in thread ${thread.id}`;
     const load = () => this.load(request);
     if (typeof file === "string") return this.host.wanted(`${place} at ${file}`, file, load);
-    const holds = ({ held }: LoadedFile) =>
+    const holds = ({ held }: FileInWorker) =>
       thread.offer(arrayToSource(file, fileLabel(kind, file)), (remote) => thread.run(CALLS[kind].holds, [held.id, remote]));
     return { name: `${place} of ${file.length} bytes`, compare: async (loaded) => ((await holds(loaded)) ? "same" : "other"), load };
   }
 
-  private async load(request: Request): Promise<LoadedFile> {
+  private async load(request: FileRequest): Promise<FileInWorker> {
     const { kind, file, thread, onSize } = request;
     const { host, maxBytes } = this;
     const reading = new AbortController();
@@ -147,7 +147,7 @@ export class Files {
       if (sizeBytes > maxBytes) throw tooLarge(name, sizeBytes, `the limit is ${megabytes(maxBytes)}`);
       onSize?.(sizeBytes);
       const { held, curve } = await (kind === "key" ? this.loadKey(source, request) : this.loadProgram(source, request));
-      const loaded: LoadedFile = {
+      const loaded: FileInWorker = {
         thread,
         held,
         curve,
@@ -168,14 +168,14 @@ export class Files {
     }
   }
 
-  private async loadKey(given: Source, { thread, onProgress, onCurve }: Request): Promise<Arrived> {
+  private async loadKey(given: Source, { thread, onProgress, onCurve }: FileRequest): Promise<Arrived> {
     const { source, curve } = await peek({ ...given, pieces: counted(given, onProgress) });
     onCurve?.(curve);
     const load = (remote: RemoteFile) => thread.run("loadKey", [remote, this.maxBytes]);
     return { held: await thread.offer(source, load), curve };
   }
 
-  private async loadProgram(source: Source, { thread, onCurve }: Request): Promise<Arrived> {
+  private async loadProgram(source: Source, { thread, onCurve }: FileRequest): Promise<Arrived> {
     const held = await thread.offer(source, (remote) => thread.run("loadProgram", [remote]));
     const curve = curveNamed(held.curve);
     onCurve?.(curve);
@@ -188,7 +188,7 @@ export class Files {
     return { held, curve };
   }
 
-  private async findCache(key: LoadedFile, keyPath: string): Promise<void> {
+  private async findCache(key: FileInWorker, keyPath: string): Promise<void> {
     this.loadedPaths.add(keyPath);
     const named = this.namedCaches.get(keyPath);
     try {
@@ -201,7 +201,7 @@ export class Files {
     }
   }
 
-  private async readCache(key: LoadedFile, source: CacheSource): Promise<void> {
+  private async readCache(key: FileInWorker, source: CacheSource): Promise<void> {
     const { thread, held } = key;
     const use = (remote: RemoteFile) => thread.run("useCache", [held.id, remote]);
     held.memoryBytes = await thread.offer(source, use);

@@ -9,7 +9,7 @@ import type { ProverOptions, Timing } from "../../base/types.js";
 import type { Lease } from "../cache.js";
 import { withErrorContext, CACHE_IN_MEMORY, fileLabel, warnOfCache, warnOfUnusedR1cs } from "../in_process.js";
 import { UniformKeys } from "../uniform_keys.js";
-import { Files, MAX_HELD_BYTES, tooLarge, type LoadedFile, type Request } from "./files.js";
+import { Files, MAX_HELD_BYTES, tooLarge, type FileInWorker, type FileRequest } from "./files.js";
 import { arrayToSource, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, transferList, type RemoteFile } from "./messages.js";
@@ -27,7 +27,7 @@ interface Turn {
   pool: ThreadPool;
   files: Files;
   /** The file stays loaded until the turn ends. `isAlone` says that no other file will show the curve. */
-  load(request: Request & { isAlone?: boolean }): Promise<LoadedFile>;
+  load(request: FileRequest & { isAlone?: boolean }): Promise<FileInWorker>;
   /** Notes the curve of one of the call's files, and chooses it for a new pool. */
   noteCurve(curve?: CurveParameters): void;
 }
@@ -247,7 +247,7 @@ export class WasmProver implements NativeProver {
   }
 
   // The dispatcher runs a uniform program, so that the proof can read its ranges.
-  private async uniformProgram({ pool, files, load }: Turn, file: NativeFile): Promise<LoadedFile & { handle: number }> {
+  private async uniformProgram({ pool, files, load }: Turn, file: NativeFile): Promise<FileInWorker & { handle: number }> {
     const program = await load({ kind: "program", file, thread: pool.dispatcher() });
     return { ...program, handle: await files.makeUniform(program, fileLabel("program", file)) };
   }
@@ -333,7 +333,7 @@ export class WasmProver implements NativeProver {
       this.current = { pool, files: new Files(this.host, pool, this.namedCaches) };
     }
     const { pool, files } = this.current;
-    const leases: Lease<LoadedFile>[] = [];
+    const leases: Lease<FileInWorker>[] = [];
     const noteCurve = (shown?: CurveParameters) => {
       if (!shown) return;
       curves.add(shown);

@@ -4,7 +4,7 @@ import { fromWords, reduce } from "../../formats/field.js";
 import { NO_MEMORY, failedAssertion, failedProgram, hashName, noProgram, readTable, toWords } from "./program.js";
 import type { Program, ProgramOptions } from "./program.js";
 
-interface Exports {
+interface Circom05Exports {
   init(check: number): void;
   getFrLen(): number;
   getPRawPrime(): number;
@@ -62,7 +62,7 @@ function checkImports(memory: WebAssembly.Memory): Imports {
 }
 
 // A program does not say how much memory it needs: it fails to start if its data does not fit.
-async function instantiate(module: WebAssembly.Module, logs: Imports, pages = MIN_PAGES): Promise<[Exports, DataView]> {
+async function instantiate(module: WebAssembly.Module, logs: Imports, pages = MIN_PAGES): Promise<[Circom05Exports, DataView]> {
   const memory = new WebAssembly.Memory({ initial: pages });
   let instance: WebAssembly.Instance;
   try {
@@ -74,7 +74,7 @@ async function instantiate(module: WebAssembly.Module, logs: Imports, pages = MI
   if (!("getPWitness" in instance.exports)) throw noProgram();
   const usedPages = Math.ceil(new DataView(memory.buffer).getUint32(0, true) / PAGE_BYTES);
   memory.grow(Math.max(0, usedPages + STACK_PAGES - pages));
-  return [instance.exports as unknown as Exports, new DataView(memory.buffer)];
+  return [instance.exports as unknown as Circom05Exports, new DataView(memory.buffer)];
 }
 
 function inverseOfPowerOfTwo(exponent: number, prime: bigint): bigint {

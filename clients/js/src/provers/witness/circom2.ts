@@ -3,7 +3,7 @@ import { NO_MEMORY, failedAssertion, failedProgram, hashName, noProgram, readTab
 import type { Program, ProgramOptions } from "./program.js";
 
 // Numbers pass through a shared buffer of 32-bit words, the lowest word first.
-interface Exports {
+interface Circom2Exports {
   memory: WebAssembly.Memory;
   getVersion?(): number;
   getMinorVersion?(): number;
@@ -37,7 +37,7 @@ function hashHalves(name: string): [number, number] {
   return [Number(hash >> 32n), Number(hash & 0xffffffffn)];
 }
 
-async function instantiate(module: WebAssembly.Module, log: ProgramOptions["log"]): Promise<Exports> {
+async function instantiate(module: WebAssembly.Module, log: ProgramOptions["log"]): Promise<Circom2Exports> {
   const messages: string[] = [];
   const readMessage = () => {
     let text = "";
@@ -70,12 +70,12 @@ async function instantiate(module: WebAssembly.Module, log: ProgramOptions["log"
       printDebug() {},
     },
   });
-  const wasm = instance.exports as unknown as Exports;
+  const wasm = instance.exports as unknown as Circom2Exports;
   if (wasm.getVersion?.() !== 2) throw noProgram();
   return wasm;
 }
 
-function readInputSizes(wasm: Exports): Pick<Program, "inputCount" | "sizeOf"> {
+function readInputSizes(wasm: Circom2Exports): Pick<Program, "inputCount" | "sizeOf"> {
   const { getInputSize, getInputSignalSize } = wasm;
   if (getInputSize && getInputSignalSize) {
     return { inputCount: getInputSize(), sizeOf: (name) => getInputSignalSize(...hashHalves(name)) };

@@ -7,7 +7,7 @@ import { discard } from "./discard.js";
 import type { Instance } from "./instance.js";
 import { isSame, type Read } from "./pieces.js";
 
-interface Program {
+interface ProgramInWorker {
   bytes: Uint8Array<ArrayBuffer>;
   /** The JavaScript engine runs this module until the program is unrolled. */
   compiled?: WebAssembly.Module;
@@ -20,7 +20,7 @@ interface Program {
  * need not wait for the module. The library runs those that it has unrolled, and those that the engine cannot compile.
  */
 export class Programs {
-  private readonly programs = new Map<number, Program>();
+  private readonly programs = new Map<number, ProgramInWorker>();
 
   constructor(
     private readonly started: Promise<Instance>,
@@ -38,7 +38,7 @@ export class Programs {
       offset += piece.length;
       discard(piece);
     }
-    const program: Program = { bytes, compiled: await WebAssembly.compile(bytes).catch(() => undefined) };
+    const program: ProgramInWorker = { bytes, compiled: await WebAssembly.compile(bytes).catch(() => undefined) };
     this.programs.set(file.id, program);
     const sizes = { fileBytes: bytes.length, memoryBytes: 2 * bytes.length };
     return { id: file.id, ...sizes, timing: "default", curve: curveOfProgram(bytes).name, isCompiled: program.compiled !== undefined };
@@ -93,7 +93,7 @@ export class Programs {
     return this.libraryHandle(this.programs.get(id)!);
   }
 
-  private async libraryHandle(program: Program): Promise<number> {
+  private async libraryHandle(program: ProgramInWorker): Promise<number> {
     const instance = await this.started;
     return (program.handle ??= instance.call("zkp_program_from_memory", [program.bytes.slice(), 0], 1)[0]);
   }
