@@ -114,20 +114,13 @@ jobs:
         with:
           logs: logs-images
 
-  integration:
+  containers:
+    name: ${{ matrix.job }}
     needs: images
-    runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
-        with: {name: images, path: build}
-      - run: scripts/ci images --load build/images.tar
-      - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
-      - run: scripts/ci integration --docker
-
-  e2e:
-    needs: images
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [integration, e2e, failover]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
@@ -136,23 +129,12 @@ jobs:
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
       - run: npm ci --prefix test/interop
+        if: matrix.job == 'e2e'
       - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
-      - run: scripts/ci e2e --docker
-
-  failover:
-    needs: images
-    runs-on: ubuntu-24.04
-    timeout-minutes: 20
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
-        with: {name: images, path: build}
-      - run: scripts/ci images --load build/images.tar
-      - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
-      - run: scripts/ci failover --docker
+      - run: scripts/ci ${{ matrix.job }} --docker
 
   performance:
-    needs: [integration, e2e, failover]
+    needs: containers
     runs-on: ubuntu-24.04
     container:
       image: debian:bookworm
@@ -214,7 +196,7 @@ jobs:
           ZKP_NAMESPACE: ${{ vars.ZKP_NAMESPACE }}
 
   notify:
-    needs: [readme, quality, unit, codecov, badges, images, integration, e2e, failover, performance, deploy]
+    needs: [readme, quality, unit, codecov, badges, images, containers, performance, deploy]
     if: failure() || needs.deploy.outputs.deployed == 'true'
     runs-on: ubuntu-24.04
     steps:
