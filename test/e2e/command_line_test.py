@@ -1,5 +1,6 @@
 """The zkp program as people use it: tables, terminals, Ctrl-C, completion in real shells, and certificates."""
 
+import functools
 import json
 import os
 import re
@@ -30,13 +31,7 @@ def settings(tmp_path_factory):
 
 @pytest.fixture
 def zkp(settings):
-    def run_zkp(*arguments, status=0, **options):
-        """Returns the standard output, and after a failure also the standard error."""
-        result = attempt(ZKP, *arguments, settings=settings, **options)
-        assert result.returncode == status, result.stdout + result.stderr
-        return result.stdout if status == 0 else result.stdout + result.stderr
-
-    return run_zkp
+    return functools.partial(run, ZKP, settings=settings)
 
 
 def needs(shell):

@@ -2,16 +2,14 @@
 
 import contextlib
 import json
-import re
 import sqlite3
 import stat
 import statistics
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
-from pathlib import Path
 
 import pytest
-from harness import TIMEOUT_S, Api, Service, attempt, dev, program, run, wait_until
+from harness import TIMEOUT_S, Api, Service, attempt, dev, memory_mib, program, run, wait_until
 from running_network import tiny_task
 
 ZKP = program("zkp")
@@ -24,6 +22,7 @@ def data(tmp_path):
 
 @pytest.fixture
 def service(data):
+    """After each test, SIGTERM must end it with the status 0."""
     with dev(data) as started:
         yield started
         assert stop(started) == 0
@@ -57,11 +56,6 @@ def files_with(text, folder):
     return attempt("grep", "--recursive", "--no-messages", "--files-with-matches", "--fixed-strings", "-e", text, folder).stdout
 
 
-def test_a_merkle_tree_gets_a_verified_proof(api):
-    task = prove(api, {"circuit_type": "merkle_tree", "public_inputs": ["1", "2", "3"], "private_inputs": ["secret1", "secret2"]})
-    assert task["result"]["verified"] is True
-
-
 def test_tiny_tasks_get_their_inputs_as_public_signals(api, record_property):
     tasks = [prove(api, tiny_task(number)) for number in range(1, 22)]
     assert [task["result"]["public_signals"] for task in tasks] == [[str(number)] for number in range(1, 22)]
@@ -80,6 +74,7 @@ def test_other_websites_cannot_use_the_api(api):
 def test_private_inputs_are_encrypted_deleted_and_never_shown(api, data, service):
     secret = "the-marker-7261548893"
     task = prove(api, {"circuit_type": "merkle_tree", "public_inputs": ["1"], "private_inputs": [secret]})
+    assert task["result"]["verified"] is True
     assert secret not in json.dumps([task, api.get("/api/v1/proof")])
     assert secret not in service.log.read_text()
     assert files_with(secret, data) == ""
@@ -90,11 +85,6 @@ def test_private_inputs_are_encrypted_deleted_and_never_shown(api, data, service
 def test_only_the_owner_can_read_the_keys(api, data):
     for key in ("inputs-private.pem", "fingerprint.key", "ca.key", "receipt.key"):
         assert stat.S_IMODE((data / key).stat().st_mode) == 0o600, key
-
-
-def test_sigterm_ends_it_with_status_0(api, service):
-    prove(api, tiny_task())
-    assert stop(service) == 0
 
 
 def test_a_submission_waits_for_a_network_that_starts(data, tmp_path, closed_port):
@@ -134,7 +124,7 @@ def test_without_tls_it_listens_on_loopback_only(data):
 def test_a_dashboard_that_stays_open_takes_no_memory(api, service):
     def memory_kib_after_2000_requests():
         run("curl", "--fail", "--silent", "--show-error", "--noproxy", "*", f"{api.url}/api/v1/cluster?[1-2000]")
-        return int(re.search(r"VmRSS:\s*(\d+) kB", Path(f"/proc/{service.process.pid}/status").read_text())[1])
+        return 1024 * memory_mib(service.process.pid)
 
     before = memory_kib_after_2000_requests()
     assert memory_kib_after_2000_requests() - before < 3000

@@ -1,12 +1,13 @@
 """Labels, the filters of `zkp proof list`, and `zkp proof results`, with `zkp dev`."""
 
+import functools
 import json
 import signal
 import subprocess
 import uuid
 
 import pytest
-from harness import ENVIRONMENT, TIMEOUT_S, Service, attempt, dev, program, run, wait_until
+from harness import ENVIRONMENT, TIMEOUT_S, Service, dev, program, run, wait_until
 
 ZKP = program("zkp")
 # A shell, a query or a parser of lists could each damage this.
@@ -21,13 +22,7 @@ def api(tmp_path_factory):
 
 @pytest.fixture
 def zkp(api):
-    def run_zkp(*arguments, status=0, **options):
-        """Returns the standard output, or after a failure the standard error."""
-        result = attempt(ZKP, "proof", *arguments, "--url", api.url, **options)
-        assert result.returncode == status, result.stdout + result.stderr
-        return result.stdout if status == 0 else result.stderr
-
-    return run_zkp
+    return functools.partial(run, ZKP, "proof", settings={"ZKP_URL": api.url})
 
 
 @pytest.fixture

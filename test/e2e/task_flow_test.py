@@ -1,13 +1,13 @@
 """The way of one task through a cluster, in seven steps."""
 
-import json
 import re
 import secrets
 import time
 from types import SimpleNamespace
 
 import pytest
-from harness import COORDINATORS, TOP, snarkjs, wait_until
+from harness import COORDINATORS, TOP, wait_until
+from harness.verifier import snarkjs_accepts
 from running_network import WORKERS
 
 BODY = {"circuit_type": "merkle_tree", "public_inputs": ["1", "2", "3"], "private_inputs": ["secret1", "secret2"]}
@@ -78,15 +78,8 @@ def test_each_line_about_the_task_has_its_trace(network, task):
 
 
 @pytest.mark.skipif(not (TOP / "test/interop/node_modules/snarkjs").is_dir(), reason="snarkjs is missing; run scripts/setup")
-def test_snarkjs_accepts_the_proof(network, task, tmp_path):
-    files = {
-        tmp_path / "key.json": network.api.get(task.result["verification_key"]),
-        tmp_path / "public.json": task.result["result"]["public_signals"],
-        tmp_path / "proof.json": task.result["result"]["proof"],
-    }
-    for path, content in files.items():
-        path.write_text(json.dumps(content))
-    assert "OK" in snarkjs("groth16", "verify", *files)
+def test_snarkjs_accepts_the_proof(network, task):
+    assert snarkjs_accepts(network.api.get(task.result["verification_key"]), [task.result["result"]])
 
 
 def test_the_private_inputs_are_deleted_from_the_database(network, task):

@@ -1,13 +1,14 @@
 """`zkp webhooks`, with `zkp dev` and a receiver on this machine."""
 
 import base64
+import functools
 import hmac
 import json
 import queue
 import re
 
 import pytest
-from harness import TIMEOUT_S, attempt, dev, program, run, wait_until
+from harness import TIMEOUT_S, dev, program, run, wait_until
 from harness.server import Handler, Server
 
 
@@ -28,12 +29,8 @@ def receiver():
 
 @pytest.fixture
 def zkp(tmp_path, receiver):
-    def run_zkp(*arguments, status=0):
-        result = attempt(program("zkp"), *arguments, "--url", service.api().url)
-        assert result.returncode == status, result.stdout + result.stderr
-        return result.stdout if status == 0 else result.stderr
-
     with dev(tmp_path / "data", "--webhook-destinations", receiver.url) as service:
+        run_zkp = functools.partial(run, program("zkp"), settings={"ZKP_URL": service.api().url})
         run_zkp.log = service.log
         yield run_zkp
 

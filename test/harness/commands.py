@@ -30,11 +30,11 @@ def attempt(*command, settings=None, **options):
     return subprocess.run(command, env=environment, capture_output=True, text=True, timeout=COMMAND_TIMEOUT_S, check=False, **options)
 
 
-def run(*command, **options):
-    """The output of a command that must succeed."""
+def run(*command, status=0, **options):
+    """The output of a command that must have this exit status. After a failure, it includes the standard error."""
     result = attempt(*command, **options)
-    assert result.returncode == 0, f"{command}: {result.stdout}{result.stderr}"
-    return result.stdout
+    assert result.returncode == status, f"{command}: {result.stdout}{result.stderr}"
+    return result.stdout if status == 0 else result.stdout + result.stderr
 
 
 def snarkjs(*arguments):

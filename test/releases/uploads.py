@@ -4,6 +4,8 @@ import hashlib
 import json
 import struct
 
+from harness.api import FORM, form
+
 PART_BYTES = 4 << 20
 
 
@@ -34,6 +36,4 @@ def send(api, upload, content, parts=None):
 
 def register(api, name, **ids):
     """Registers a circuit from uploads. `ids` has their ids by their kinds."""
-    parts = [f'--limit\r\nContent-Disposition: form-data; name="{kind}_upload"\r\n\r\n{upload}\r\n' for kind, upload in ids.items()]
-    body = "".join([*parts, "--limit--\r\n"]).encode()
-    return api.call("PUT", f"/api/v1/circuits/{name}", body, {"Content-Type": "multipart/form-data; boundary=limit"})
+    return api.call("PUT", f"/api/v1/circuits/{name}", form(**{f"{kind}_upload": upload.encode() for kind, upload in ids.items()}), FORM)

@@ -3,16 +3,15 @@
 import base64
 import contextlib
 import hashlib
-import http.server
 import json
 import shutil
 import sys
 import tarfile
-import threading
 import urllib.parse
 import zipfile
 
 from harness import TOP, run
+from harness.server import Handler, Server
 from target import PACKAGES
 
 REPOSITORY = "github.com/zkp-network/zkp-network"
@@ -57,21 +56,16 @@ def for_cargo(folder):
     return {"CARGO_HOME": str(home)}
 
 
-class _NpmRegistry(http.server.BaseHTTPRequestHandler):
+class _NpmRegistry(Handler):
     def do_GET(self):
         body = self.server.answers.get(urllib.parse.unquote(self.path))
-        self.send_response(404 if body is None else 200)
-        self.end_headers()
-        self.wfile.write(body or b"{}")
-
-    def log_message(self, *_):
-        pass
+        self.answer(404 if body is None else 200, body=body or b"{}")
 
 
 @contextlib.contextmanager
 def for_npm():
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), _NpmRegistry) as server:
-        url, server.answers = f"http://127.0.0.1:{server.server_port}", {}
+    with Server(_NpmRegistry) as server:
+        url, server.answers = server.url, {}
         for file in PACKAGES.glob("zkp-network-*.tgz"):
             with tarfile.open(file) as package:
                 if "package/package.json" not in package.getnames():
@@ -83,6 +77,4 @@ def for_npm():
             versions = {manifest["version"]: {**manifest, "dist": {"tarball": f"{url}/{file.name}", "integrity": integrity}}}
             listing = {"name": manifest["name"], "dist-tags": {"latest": manifest["version"]}, "versions": versions}
             server.answers[f"/{manifest['name']}"] = json.dumps(listing).encode()
-        threading.Thread(target=server.serve_forever, daemon=True).start()
         yield {"npm_config_registry": url, "npm_config_audit": "false", "npm_config_update_notifier": "false"}
-        server.shutdown()
