@@ -5,12 +5,11 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 
-import { assertSnarkjsAccepts, PRODUCT, project, startSite, top, write } from "./project.mjs";
+import { top } from "../harness/files.mjs";
+import { assertSnarkjsAccepts, whyNoVite } from "../harness/programs.mjs";
+import { PRODUCT, project, startSite, write } from "./project.mjs";
 
 export const tools = createRequire(join(top, "clients/js/package.json"));
-const [major, minor] = process.versions.node.split(".").map(Number);
-const viteRuns = major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
-export const whyNoVite = !viteRuns && "Vite needs Node 20.19 or 22.12";
 export const loadVite = () => import(pathToFileURL(tools.resolve("vite")));
 
 const APPLICATION = `

@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 
+import { top } from "../harness/files.mjs";
 import { startDevFor } from "../harness/network.mjs";
-import { assertSnarkjsAccepts, project, startSite, top } from "./project.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
+import { project, startSite } from "./project.mjs";
 
 // In the page.
 async function submit(factors) {

@@ -6,9 +6,11 @@ import { json } from "node:stream/consumers";
 import { promisify } from "node:util";
 
 import { recipe } from "../frameworks/manual.mjs";
+import { testdata } from "../harness/files.mjs";
+import { assertSnarkjsAccepts, whyNoVite } from "../harness/programs.mjs";
 import { Browser } from "./browser.mjs";
-import { loadVite, tools, whyNoVite } from "./bundlers.mjs";
-import { assertSnarkjsAccepts, PRODUCT, project, startSite, testdata, write } from "./project.mjs";
+import { loadVite, tools } from "./bundlers.mjs";
+import { PRODUCT, project, startSite, write } from "./project.mjs";
 
 const root = join(project, "extension");
 const entry = join(root, "background.js");
@@ -40,7 +42,7 @@ export async function testExtensions(test, { kind }) {
     await test(`a service worker from ${name} proves`, { skip: name === "vite" && whyNoVite }, async (t) => {
       const out = `extension/${name.replaceAll(" ", "-")}`;
       await build(join(project, out));
-      for (const file of ["product.wasm", "product.zkey"]) cpSync(join(testdata, file), join(project, out, file));
+      for (const file of ["product.wasm", "product.zkey"]) cpSync(testdata(file), join(project, out, file));
       const site = await startSite(t);
       const manifest = {
         manifest_version: 3,

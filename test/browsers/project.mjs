@@ -1,24 +1,18 @@
-// An application's folder, in which the packed client is installed, and the judge of its proofs.
+// An application's folder, in which the packed client is installed.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
+import { cpSync, mkdirSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 
-import { writeFiles } from "../projects/registry.mjs";
+import { scratchFolder, testdata, top, writeFiles } from "../harness/files.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
 import { Site } from "./site.mjs";
 
-export const top = fileURLToPath(new URL("../..", import.meta.url));
-export const testdata = join(top, "test/data");
 /** Semaphore's library and its published circuits are installed here. */
 export const libraries = join(top, "test/projects/libraries/node_modules");
 export const published = join(libraries, "@zk-kit/semaphore-artifacts");
-const snarkjs = createRequire(join(top, "test/interop/package.json"))("snarkjs");
 
-const scratch = mkdtempSync(join(tmpdir(), "zkp browsers "));
-process.once("exit", () => rmSync(scratch, { recursive: true, force: true }));
+const scratch = scratchFolder("zkp browsers ");
 export const project = join(scratch, "project");
 export const installed = join(project, "node_modules/zkp-network");
 
@@ -47,7 +41,10 @@ export function install() {
 
 /** A new origin, and so empty storage, for one test. It has the package's files, and the circuits. */
 export async function startSite(test, folders = {}, headers = {}) {
-  const site = await Site.start({ "/zkp/": join(installed, "dist"), "/data/": testdata, "/published/": published, ...folders }, headers);
+  const site = await Site.start(
+    { "/zkp/": join(installed, "dist"), "/data/": testdata("."), "/published/": published, ...folders },
+    headers,
+  );
   test.after(() => site.close());
   return site;
 }
@@ -56,7 +53,7 @@ export const PRODUCT = {
   inputs: { x: 5, y: 7 },
   wasm: "/data/product.wasm",
   zkey: "/data/product.zkey",
-  key: join(testdata, "verification_key.json"),
+  key: testdata("verification_key.json"),
 };
 /** Large enough to be divided among workers. */
 export const SEMAPHORE = {
@@ -65,11 +62,6 @@ export const SEMAPHORE = {
   zkey: "/published/semaphore-1.zkey",
   key: join(published, "semaphore-1.json"),
 };
-
-export async function assertSnarkjsAccepts({ proof, publicSignals }, keyFile) {
-  const key = JSON.parse(readFileSync(keyFile, "utf8"));
-  assert.equal(await snarkjs[key.protocol].verify(key, publicSignals, proof), true, "snarkjs refuses the proof");
-}
 
 /** Opens a page with a plain module script, in which `zkp` is the package. `before` runs there first. */
 export async function openPage(browser, site, before = () => {}) {

@@ -6,9 +6,10 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 
-import { assertProves, assertSnarkjsAccepts, attempt, changeWorkers, configure, openPage } from "./project.mjs";
-import { installed, PRODUCT, project, published, SEMAPHORE, startSite, testdata } from "./project.mjs";
-import { top } from "./project.mjs";
+import { testdata } from "../harness/files.mjs";
+import { assertSnarkjsAccepts, zkpProgram } from "../harness/programs.mjs";
+import { assertProves, attempt, changeWorkers, configure, openPage } from "./project.mjs";
+import { installed, PRODUCT, project, published, SEMAPHORE, startSite } from "./project.mjs";
 import { ISOLATION } from "./site.mjs";
 
 const MOST_MODULE_BYTES = 550_000;
@@ -43,7 +44,7 @@ export async function testSystems(test, browser) {
       await openPage(browser, await startSite(t, {}, headers), refuseImports);
       assert.equal(await browser.run(() => crossOriginIsolated), headers === ISOLATION);
       const others = ["plonk", "fflonk"].map((system) => {
-        return { ...PRODUCT, system, zkey: `/data/product_${system}.zkey`, key: join(testdata, `${system}_verification_key.json`) };
+        return { ...PRODUCT, system, zkey: `/data/product_${system}.zkey`, key: testdata(`${system}_verification_key.json`) };
       });
       for (const circuit of [SEMAPHORE, ...others]) {
         const { proof, publicSignals } = await assertProves(browser, circuit);
@@ -83,7 +84,7 @@ async function testLoading(test, browser) {
       const site = await startSite(t);
       await openPage(browser, site);
       const files = { wasm: "/data/bls12381/product.wasm", zkey: `/data/bls12381/${zkey}.zkey` };
-      await assertProves(browser, { ...PRODUCT, ...files, system, key: join(testdata, `bls12381/${key}verification_key.json`) });
+      await assertProves(browser, { ...PRODUCT, ...files, system, key: testdata(`bls12381/${key}verification_key.json`) });
       assert.match(
         site.requests
           .filter(isModule)
@@ -255,7 +256,7 @@ async function testKeeping(test, browser) {
   await test("with cacheKeys, later pages download a key only if it has changed", async (t) => {
     const folder = join(project, "keys");
     mkdirSync(folder, { recursive: true });
-    copyFileSync(join(testdata, "product_0000.zkey"), join(folder, "circuit.zkey"));
+    copyFileSync(testdata("product_0000.zkey"), join(folder, "circuit.zkey"));
     const site = await startSite(t, { "/": folder }, { "Cache-Control": "no-store" });
     const circuit = { ...PRODUCT, zkey: "/circuit.zkey" };
     async function visit(cacheKeys, prove) {
@@ -267,7 +268,7 @@ async function testKeeping(test, browser) {
     assert.deepEqual(await visit(false, attempt), [1, 0]);
     assert.deepEqual(await visit(true, attempt), [2, 1]);
     assert.deepEqual(await visit(true, attempt), [2, 1]);
-    copyFileSync(join(testdata, "product.zkey"), join(folder, "circuit.zkey"));
+    copyFileSync(testdata("product.zkey"), join(folder, "circuit.zkey"));
     assert.deepEqual(await visit(true, assertProves), [3, 1]);
   });
 
@@ -306,7 +307,7 @@ async function testKeeping(test, browser) {
     const [zkey, wasm] = ["zkey", "wasm"].map((ending) => join(published, `semaphore-1.${ending}`));
     const options = ["--wasm", wasm, "--reference", "reference.json", "-o", "key.prepared"];
     const prepare = ["zkey", "prepare", zkey, ...options];
-    execFileSync(join(top, "build/release/bin/zkp"), prepare, { cwd: folder, stdio: "pipe" });
+    execFileSync(zkpProgram, prepare, { cwd: folder, stdio: "pipe" });
 
     const site = await startSite(t, { "/": folder });
     // A cache that gives an invalid proof is dropped with a warning.

@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { testdata } from "../harness/files.mjs";
 import { assertProves, attempt, changeWorkers, configure, openPage } from "./project.mjs";
-import { PRODUCT, published, SEMAPHORE, startSite, testdata } from "./project.mjs";
+import { PRODUCT, published, SEMAPHORE, startSite } from "./project.mjs";
 
 async function assertRefused(browser, circuit, code, pattern) {
   const error = await attempt(browser, circuit);
@@ -26,19 +27,9 @@ async function testFiles(test, browser) {
     await assertProves(browser, PRODUCT);
   });
 
-  await test("a 404 has the reason download_failed, and a wrong input has another", async (t) => {
-    await openPage(browser, await startSite(t));
-    const blameOf = ({ inputs, wasm, zkey }) =>
-      globalThis.zkp.groth16.fullProve(inputs, wasm, zkey).catch(({ reason, subject }) => [reason, subject]);
-    for (const file of ["wasm", "zkey"]) {
-      assert.deepEqual(await browser.run(blameOf, { ...PRODUCT, [file]: `missing.${file}` }), ["download_failed", file]);
-    }
-    assert.deepEqual(await browser.run(blameOf, { ...PRODUCT, inputs: { x: [1, 2], y: 3 } }), ["wrong_input", "inputs"]);
-  });
-
   await test("errors name the file that is missing, cut or wrong, and the next proof works", async (t) => {
     const site = await startSite(t);
-    const key = readFileSync(join(testdata, "product.zkey"));
+    const key = readFileSync(testdata("product.zkey"));
     site.put("/cut.zkey", key.subarray(0, 2000));
     site.put("/page.zkey", "<!doctype html><title>An application with one page for all paths</title>");
     site.handlers.set("/broken.zkey", (request, response) =>
@@ -107,7 +98,7 @@ async function testPolicies(test, browser) {
   await test("a file for the workers from another version of the package is refused", async (t) => {
     const site = await startSite(t);
     await openPage(browser, site);
-    const script = readFileSync(join(testdata, "../../clients/js/dist/zkp-worker.js"), "utf8");
+    const script = readFileSync(testdata("../../clients/js/dist/zkp-worker.js"), "utf8");
     for (const [name, greeting] of Object.entries({ silent: "", other: 'postMessage("other");' })) {
       await configure(browser, { workerUrl: site.put(`/${name}.js`, script.replace(/postMessage\("\w+"\);\n$/, greeting)) });
       await assertRefused(browser, PRODUCT, "no_prover", /must be zkp-worker.js of this version/);
@@ -134,7 +125,7 @@ async function testPolicies(test, browser) {
 
   await test("a page whose policy forbids all workers can verify", async (t) => {
     await openWith(t, "'wasm-unsafe-eval'", "'none'");
-    const files = ["verification_key", "public", "proof"].map((name) => JSON.parse(readFileSync(join(testdata, `${name}.json`), "utf8")));
+    const files = ["verification_key", "public", "proof"].map((name) => JSON.parse(readFileSync(testdata(`${name}.json`), "utf8")));
     assert.equal(await browser.run((files) => globalThis.zkp.groth16.verify(...files), files), true);
   });
 }

@@ -4,6 +4,7 @@
 import { test } from "node:test";
 import { parseArgs } from "node:util";
 
+import { endCurves } from "../harness/programs.mjs";
 import { Browser, versionOf } from "./browser.mjs";
 import { testBundlers } from "./bundlers.mjs";
 import { testDocumentation } from "./documentation.mjs";
@@ -33,4 +34,4 @@ for (const kind of options.browser ? [options.browser] : ["chromium", "firefox"]
   for (const group of groups) await group(inBrowser, browser);
   await browser.close();
 }
-for (const curve of [globalThis.curve_bn128, globalThis.curve_bls12381]) await curve?.terminate();
+await endCurves();

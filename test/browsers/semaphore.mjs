@@ -4,8 +4,9 @@ import { cpSync, existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-import { loadVite, tools, whyNoVite } from "./bundlers.mjs";
-import { assertSnarkjsAccepts, libraries, project, published, startSite, write } from "./project.mjs";
+import { assertSnarkjsAccepts, whyNoVite } from "../harness/programs.mjs";
+import { loadVite, tools } from "./bundlers.mjs";
+import { libraries, project, published, startSite, write } from "./project.mjs";
 
 const DEPTH = 20;
 const APPLICATION = `

@@ -1,8 +1,7 @@
 // A website on this machine, as a server of static files would be.
-import { once } from "node:events";
 import { createReadStream, statSync } from "node:fs";
-import { createServer } from "node:http";
 import { extname, join } from "node:path";
+import { serveHttp } from "../harness/network.mjs";
 
 /** With these headers, a page is cross-origin isolated. */
 export const ISOLATION = { "Cross-Origin-Opener-Policy": "same-origin", "Cross-Origin-Embedder-Policy": "require-corp" };
@@ -22,25 +21,18 @@ export class Site {
   otherwise;
   /** What was asked for, except from handlers: { path, status, bytes }. */
   requests = [];
-  #server = createServer((request, response) => this.#answer(request, response));
 
   /** `folders` maps paths that end in a slash to folders. `headers` go with all answers. */
   static async start(folders = {}, headers = {}) {
     const site = Object.assign(new Site(), { folders, headers });
-    await once(site.#server.listen(0, "127.0.0.1"), "listening");
-    site.origin = `http://127.0.0.1:${site.#server.address().port}`;
-    return site;
+    const { url, stop } = await serveHttp((request, response) => site.#answer(request, response));
+    return Object.assign(site, { origin: url, close: stop });
   }
 
   /** Serves a text or bytes, and returns their URL. */
   put(path, content) {
     this.handlers.set(path, (request, response) => response.end(content));
     return this.origin + path;
-  }
-
-  close() {
-    this.#server.closeAllConnections();
-    this.#server.close();
   }
 
   #fileOf(path) {
@@ -51,7 +43,7 @@ export class Site {
   }
 
   #answer(request, response) {
-    const path = decodeURI(new URL(request.url, this.origin).pathname);
+    const path = decodeURI(new URL(request.url, this.origin).pathname).replace(/\/$/, "/index.html");
     const type = TYPES[extname(path)] ?? "application/octet-stream";
     const headers = { "Content-Type": type, "Cache-Control": "no-cache", ...this.headers };
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);

@@ -6,7 +6,10 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { Ceremony, data, eventually, randomToken, Visitor, zkpProgram } from "./fixture.mjs";
+import { testdata } from "../harness/files.mjs";
+import { eventually } from "../harness/network.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { Ceremony, randomToken, Visitor } from "./fixture.mjs";
 
 const COUNT = Number(process.env.ZKP_CONTRIBUTORS ?? 18);
 const CIRCUITS = ["vote", "tally", "claim"];
@@ -43,7 +46,7 @@ test(`${COUNT} contributors, kills and a full disk`, async (t) => {
 
 async function run(t, ceremony, disk) {
   const options = ["--silence-s", "1", "--turn-s", "2"];
-  await ceremony.init("--ptau", data("product.ptau"), ...CIRCUITS.map((name) => `${name}=${data("product.r1cs")}`));
+  await ceremony.init("--ptau", testdata("product.ptau"), ...CIRCUITS.map((name) => `${name}=${testdata("product.r1cs")}`));
   await ceremony.serve(...options);
   const receipts = [];
   const start = (link) => {
@@ -130,7 +133,7 @@ async function run(t, ceremony, disk) {
   assert.equal(new Set(listed.map(({ circuit, contributor }) => circuit + contributor)).size, listed.length);
   assert.ok(accepted.length >= (CIRCUITS.length * COUNT * 2) / 3);
   for (const circuit of CIRCUITS) {
-    const files = [data("product.r1cs"), data("product.ptau"), ceremony.published(`${circuit}_final.zkey`)];
+    const files = [testdata("product.r1cs"), testdata("product.ptau"), ceremony.published(`${circuit}_final.zkey`)];
     const printed = (await ceremony.ok("zkey", "verify", ...files)).replace(/\s/g, "");
     for (const { hash } of accepted.filter((entry) => entry.circuit === circuit)) assert.ok(printed.includes(hash));
   }

@@ -3,9 +3,12 @@ import { strict as assert } from "node:assert";
 import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { BEACON, Ceremony, data, eventually, serveHttp, Visitor, zkpProgram } from "./fixture.mjs";
+import { testdata } from "../harness/files.mjs";
+import { eventually, serveHttpFor } from "../harness/network.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { BEACON, Ceremony, Visitor } from "./fixture.mjs";
 
-const INIT = ["--ptau", data("product.ptau"), data("product.r1cs")];
+const INIT = ["--ptau", testdata("product.ptau"), testdata("product.r1cs")];
 
 for (const [curve, folder] of [
   ["bn128", "."],
@@ -31,7 +34,7 @@ for (const [curve, folder] of [
     assert.match(await powers.snarkjs("powersoftau", "verify", ptau), /Powers of Tau Ok/);
 
     const keys = new Ceremony(t);
-    const r1cs = data(`${folder}/product.r1cs`);
+    const r1cs = testdata(`${folder}/product.r1cs`);
     await keys.init("--ptau", ptau, r1cs);
     await keys.serve();
     const receipt = await keys.contribute("Zoë 🦊");
@@ -72,21 +75,21 @@ test("init refuses wrong arguments at once, and leaves no folder", async (t) => 
     await ceremony.fails(pattern, "ceremony", "init", ceremony.folder, ...args);
     assert.ok(!existsSync(ceremony.folder));
   };
-  copyFileSync(data("product.r1cs"), ceremony.path("my circuit.r1cs"));
+  copyFileSync(testdata("product.r1cs"), ceremony.path("my circuit.r1cs"));
   await ceremony.ok("powersoftau", "new", "bn128", "3", "new.ptau");
   await ceremony.ok("powersoftau", "prepare", "phase2", "new.ptau", "unsafe.ptau");
-  await ceremony.ok("powersoftau", "truncate", data("product.ptau"), "--prefix", "small");
-  await refuses(/--ptau and at least one/, data("product.r1cs"));
-  await refuses(/has the name product too.*NAME=FILE/, ...INIT, data("product.r1cs"));
+  await ceremony.ok("powersoftau", "truncate", testdata("product.ptau"), "--prefix", "small");
+  await refuses(/--ptau and at least one/, testdata("product.r1cs"));
+  await refuses(/has the name product too.*NAME=FILE/, ...INIT, testdata("product.r1cs"));
   await refuses(/my circuit.r1cs: .*NAME=FILE/, ...INIT, "my circuit.r1cs");
-  await refuses(/want the name of a circuit/, ...INIT, `../up=${data("product.r1cs")}`);
-  await refuses(/BLS12-381/, ...INIT, `other=${data("bls12381/product.r1cs")}`);
-  await refuses(/custom gates/, ...INIT, data("gates.r1cs"));
-  await refuses(/needs the power 2, but small01.ptau has the power 1/, "--ptau", "small01.ptau", data("product.r1cs"));
-  await refuses(/prepare/, "--ptau", "new.ptau", data("product.r1cs"));
-  await refuses(/no contribution/, "--ptau", "unsafe.ptau", data("product.r1cs"));
+  await refuses(/want the name of a circuit/, ...INIT, `../up=${testdata("product.r1cs")}`);
+  await refuses(/BLS12-381/, ...INIT, `other=${testdata("bls12381/product.r1cs")}`);
+  await refuses(/custom gates/, ...INIT, testdata("gates.r1cs"));
+  await refuses(/needs the power 2, but small01.ptau has the power 1/, "--ptau", "small01.ptau", testdata("product.r1cs"));
+  await refuses(/prepare/, "--ptau", "new.ptau", testdata("product.r1cs"));
+  await refuses(/no contribution/, "--ptau", "unsafe.ptau", testdata("product.r1cs"));
   await ceremony.ok("powersoftau", "new", "bn128", "4", "new.ptau");
-  await refuses(/Run `zkp powersoftau prepare phase2`/, "--ptau", "new.ptau", data("product.r1cs"));
+  await refuses(/Run `zkp powersoftau prepare phase2`/, "--ptau", "new.ptau", testdata("product.r1cs"));
   await refuses(/the title has the control character U\+202E/, ...INIT, "--title", "a\u202eb");
   await ceremony.fails(/is a file/, "ceremony", "init", "my circuit.r1cs", ...INIT);
   await ceremony.init(...INIT);
@@ -156,13 +159,13 @@ test("an invitation works once, can fix a name, and can be revoked with an edito
   await ceremony.fails(/copied to its end/, "ceremony", "contribute", links[1].slice(0, -1));
   await ceremony.fails(/needs an invitation/, "ceremony", "contribute", ceremony.url);
   await ceremony.fails(/no receipt of this ceremony/, "ceremony", "contribute", links[1], "--receipt", ceremony.published("record.jsonl"));
-  await ceremony.fails(/for other circuits/, "ceremony", "contribute", links[1], "--r1cs", data("gates.r1cs"));
+  await ceremony.fails(/for other circuits/, "ceremony", "contribute", links[1], "--r1cs", testdata("gates.r1cs"));
 
   const file = `${ceremony.folder}/private/invitations`;
   const kept = readFileSync(file, "utf8").split("\n")[0];
   writeFileSync(file, `\ufeff${kept} \r\n`, "utf16le");
   await ceremony.fails(/revoked/, "ceremony", "contribute", links[1]);
-  await ceremony.contribute("Bob", undefined, "--verify", "--r1cs", data("product.r1cs"));
+  await ceremony.contribute("Bob", undefined, "--verify", "--r1cs", testdata("product.r1cs"));
   assert.equal((await status()).contributors, 2);
   assert.deepEqual(
     readdirSync(ceremony.scratch).filter((name) => name.startsWith("receipt")),
@@ -201,7 +204,7 @@ test("a static server can publish the folder, even one that redirects, breaks of
   );
   writeFileSync(receipt, `\ufeff${JSON.stringify(JSON.parse(readFileSync(receipt)), null, "\t")}`, "utf16le");
   const brokenOff = new Set();
-  const url = await serveHttp(t, ({ url: path }, response) => {
+  const url = await serveHttpFor(t, ({ url: path }, response) => {
     if (path.startsWith("/old/")) return response.writeHead(301, { Location: path.replace("old", "site") }).end();
     if (!existsSync(ceremony.path(path))) return response.writeHead(404).end();
     const bytes = readFileSync(ceremony.path(path));

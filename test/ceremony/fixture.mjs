@@ -4,37 +4,16 @@ import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once, setMaxListeners } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { createServer } from "node:http";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
+import { testdata } from "../harness/files.mjs";
+import { eventually } from "../harness/network.mjs";
+import { snarkjsCommand, zkpProgram } from "../harness/programs.mjs";
 
-export const top = join(dirname(fileURLToPath(import.meta.url)), "../..");
-export const zkpProgram = resolve(process.env.ZKP ?? join(top, "build/release/bin/zkp"));
-export const snarkjsProgram = [process.execPath, join(top, "test/interop/node_modules/snarkjs/build/cli.cjs")];
-export const data = (name) => join(top, "test/data", name);
 export const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20";
 const MISSING = ["unfinished", "no_receipt", "not_contributed", "no_input_proof", "unused_key", "unknown_powers", "unknown_circuit"];
 export const randomToken = () => randomBytes(16).toString("hex");
-
-/** Returns the result of `probe` once there is one. After ten minutes, it names the probe instead of hanging. */
-export async function eventually(probe) {
-  for (const end = Date.now() + 600_000; Date.now() < end;) {
-    const value = await probe();
-    if (value) return value;
-    await new Promise((done) => setTimeout(done, 20));
-  }
-  assert.fail(`this never held: ${probe}`);
-}
-
-/** Serves `handler` on a free port until the test ends, and returns the address. */
-export async function serveHttp(t, handler) {
-  const server = createServer(handler).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  t.after(() => server.close().closeAllConnections());
-  return `http://127.0.0.1:${server.address().port}`;
-}
 
 export class Ceremony {
   log = "";
@@ -58,7 +37,7 @@ export class Ceremony {
   /** A ceremony for small circuits with these names, whose beacon is announced. */
   static async of(t, names = ["vote"], ...serveOptions) {
     const ceremony = new Ceremony(t);
-    await ceremony.init("--ptau", data("product.ptau"), ...names.map((name) => `${name}=${data("product.r1cs")}`));
+    await ceremony.init("--ptau", testdata("product.ptau"), ...names.map((name) => `${name}=${testdata("product.r1cs")}`));
     return ceremony.serve(...serveOptions);
   }
 
@@ -92,7 +71,7 @@ export class Ceremony {
   }
 
   async snarkjs(...args) {
-    const { status, out, err } = await this.run([...snarkjsProgram, ...args]);
+    const { status, out, err } = await this.run([...snarkjsCommand, ...args]);
     assert.equal(status, 0, `snarkjs ${args.join(" ")}\n${out}${err}`);
     return out;
   }
@@ -148,7 +127,7 @@ export class Ceremony {
   finish = (...options) => this.ok("ceremony", "finish", this.folder, "--beacon", BEACON, ...options);
 
   /** The options with which a user vouches for the circuit and the powers of Ceremony.of(). */
-  static OWN_FILES = ["--r1cs", data("product.r1cs"), "--ptau", data("product.ptau")];
+  static OWN_FILES = ["--r1cs", testdata("product.r1cs"), "--ptau", testdata("product.ptau")];
 
   /** Returns the report, with the kinds of its errors and warnings. `faults` are the errors that no further evidence removes. */
   async verify(place = this.folder, ...options) {

@@ -1,14 +1,15 @@
 // A dishonest coordinator, which has its signing key and can rewrite its whole folder. `verify` must name each fraud.
 import { strict as assert } from "node:assert";
-import { createHash, createPrivateKey, sign } from "node:crypto";
+import { createPrivateKey, sign } from "node:crypto";
 import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 
-import { BEACON, Ceremony, data, serveHttp, Visitor } from "./fixture.mjs";
+import { sha256, testdata } from "../harness/files.mjs";
+import { serveHttpFor } from "../harness/network.mjs";
+import { BEACON, Ceremony, Visitor } from "./fixture.mjs";
 
-const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 const digestOf = (path) => ({ sha256: sha256(readFileSync(path)), bytes: readFileSync(path).length });
 const sorted = (value) =>
   JSON.stringify(value, (_, item) =>
@@ -64,10 +65,10 @@ test("frauds in a ceremony with three contributions", async (t) => {
   await begun.finish();
   const fraud = (name, base, body) => t.test(name, (inner) => body(copyOf(inner, base)));
   // This circuit has another coefficient, and the same sizes.
-  const other = readFileSync(data("product.r1cs"));
+  const other = readFileSync(testdata("product.r1cs"));
   other[other.indexOf(Buffer.from(`01${"00".repeat(31)}`, "hex"))] = 2;
   writeFileSync(begun.path("other.r1cs"), other);
-  await begun.ok("groth16", "setup", "other.r1cs", data("product.ptau"), "other.zkey");
+  await begun.ok("groth16", "setup", "other.r1cs", testdata("product.ptau"), "other.zkey");
 
   await fraud("none, if the record is only signed again", begun, async (ceremony) => {
     rewrite(ceremony, () => {});
@@ -90,7 +91,7 @@ test("frauds in a ceremony with three contributions", async (t) => {
     await names(["wrong_circuit"], ceremony);
   });
   await fraud("other powers", begun, async (ceremony) => {
-    await names(["wrong_powers"], ceremony, "--ptau", data("beacon.ptau"));
+    await names(["wrong_powers"], ceremony, "--ptau", testdata("beacon.ptau"));
     rmSync(ceremony.published("powers.ptau"));
     await names(["missing_file"], ceremony);
   });
@@ -176,7 +177,7 @@ test("frauds in a ceremony with three contributions", async (t) => {
     assert.deepEqual([await warns(ceremony.entries()[5].hash), await warns("signed.json")], [true, false]);
   });
   await fraud("a further result, which nobody would check", begun, async (ceremony) => {
-    rewrite(ceremony, (entries) => (entries.at(-1).files["Verifier.sol"] = digestOf(data("product.r1cs"))));
+    rewrite(ceremony, (entries) => (entries.at(-1).files["Verifier.sol"] = digestOf(testdata("product.r1cs"))));
     await names(["broken_record"], ceremony);
   });
   await fraud("an input proof is left out, and its contributor gets no answer", running, async (ceremony) => {
@@ -192,9 +193,9 @@ test("frauds in a ceremony with three contributions", async (t) => {
   });
   await fraud("circuits with each other's names", begun, async (ceremony) => {
     const swapped = new Ceremony(t);
-    await swapped.init("--ptau", data("product.ptau"), `product=${begun.path("other.r1cs")}`, `other=${data("product.r1cs")}`);
-    await names([], ceremony, "--r1cs", data("product.r1cs"));
-    await names(["wrong_circuit"], swapped, "--r1cs", data("product.r1cs"));
+    await swapped.init("--ptau", testdata("product.ptau"), `product=${begun.path("other.r1cs")}`, `other=${testdata("product.r1cs")}`);
+    await names([], ceremony, "--r1cs", testdata("product.r1cs"));
+    await names(["wrong_circuit"], swapped, "--r1cs", testdata("product.r1cs"));
   });
   await fraud("a contract with other code, and a verification key with another pairing", begun, async (ceremony) => {
     const edit = (name, change) => {
@@ -207,7 +208,7 @@ test("frauds in a ceremony with three contributions", async (t) => {
     await names(["unknown_code", "wrong_member"], ceremony);
   });
   await fraud("a contract for another key", begun, async (ceremony) => {
-    await ceremony.ok("zkey", "export", "solidityverifier", data("product.zkey"), ceremony.published("vote_verifier.sol"));
+    await ceremony.ok("zkey", "export", "solidityverifier", testdata("product.zkey"), ceremony.published("vote_verifier.sol"));
     rewrite(ceremony, (entries) => (entries.at(-1).files["vote_verifier.sol"] = digestOf(ceremony.published("vote_verifier.sol"))));
     assert.ok((await ceremony.verify()).errors.includes("mismatch"));
   });
@@ -216,14 +217,14 @@ test("frauds in a ceremony with three contributions", async (t) => {
 // A wire that no constraint uses has infinity in C. The coordinator puts a point of IC there, and takes it out of the response.
 test("a coordinator that has a contributor divide a point of its choice", async (t) => {
   const ceremony = new Ceremony(t);
-  const r1cs = readFileSync(data("product.r1cs"));
+  const r1cs = readFileSync(testdata("product.r1cs"));
   const sections = sectionsOf(r1cs);
   const wires = sections.get(1).readUInt32LE(12 + 36) + 1;
   sections.get(1).writeUInt32LE(wires, 12 + 36);
   sections.set(3, Buffer.concat([sections.get(3), Buffer.alloc(8)]));
   sections.get(3).writeUInt32LE(8 * wires, 4);
   writeFileSync(ceremony.path("vote.r1cs"), Buffer.concat([r1cs.subarray(0, 12), ...sections.values()]));
-  await ceremony.init("--ptau", data("product.ptau"), "vote.r1cs");
+  await ceremony.init("--ptau", testdata("product.ptau"), "vote.r1cs");
   const unusedIn = (key) => sectionsOf(key).get(8).subarray(-64);
   const honest = readFileSync(ceremony.published("vote_0000.zkey"));
   const planted = Buffer.from(honest);
@@ -239,7 +240,7 @@ test("a coordinator that has a contributor divide a point of its choice", async 
   unusedIn(key).fill(0);
   writeFileSync(ceremony.published("vote_0001.zkey"), key);
 
-  await ceremony.ok("zkey", "verify", "vote.r1cs", data("product.ptau"), ceremony.published("vote_0001.zkey"));
+  await ceremony.ok("zkey", "verify", "vote.r1cs", testdata("product.ptau"), ceremony.published("vote_0001.zkey"));
   await names(["wrong_input"], ceremony);
   await ceremony.fails(/audit has found errors/, "ceremony", "finish", ceremony.folder, "--beacon", BEACON);
   rewrite(ceremony, (entries) => delete entries[2].delta_g2);
@@ -250,7 +251,7 @@ test("a coordinator that has a contributor divide a point of its choice", async 
 
 test("zkp believes no answer that the coordinator has not signed", async (t) => {
   const ceremony = await Ceremony.of(t);
-  const url = await serveHttp(t, async (incoming, response) => {
+  const url = await serveHttpFor(t, async (incoming, response) => {
     const { method, headers } = incoming;
     const answer = await new Promise((done) => incoming.pipe(request(ceremony.url + incoming.url.slice(1), { method, headers }, done)));
     const bytes = await buffer(answer);
@@ -266,7 +267,7 @@ test("zkp believes no answer that the coordinator has not signed", async (t) => 
 test("a coordinator that gives a contributor one circuit twice, and another one never", async (t) => {
   const ceremony = await Ceremony.of(t, ["vote", "tally"]);
   const [link, spare] = await ceremony.invite(2);
-  const url = await serveHttp(t, async (incoming, response) => {
+  const url = await serveHttpFor(t, async (incoming, response) => {
     const hasContributed = ceremony.entries().length > 2;
     const headers = { ...incoming.headers, "x-invitation": (hasContributed ? spare : link).split("#")[1] };
     const options = { method: incoming.method, headers };

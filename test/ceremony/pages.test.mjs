@@ -1,18 +1,18 @@
 // The pages in real browsers, with the circuits of test/interop.
 import { strict as assert } from "node:assert";
-import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { connect, createServer } from "node:net";
-import { extname, join } from "node:path";
-import { createInterface } from "node:readline";
 import { test } from "node:test";
 
+import { Site } from "../browsers/site.mjs";
 import { inspect, tabTo } from "../dashboard/browser.mjs";
+import { scratchFolder, testdata } from "../harness/files.mjs";
+import { eventually, startDevFor, startRelay } from "../harness/network.mjs";
+import { compileTextInto, interop } from "../harness/programs.mjs";
 import { compile, deploy, wordsOf } from "../interop/evm.mjs";
-import { Ceremony, data, eventually, randomToken, serveHttp, top, Visitor, zkpProgram } from "./fixture.mjs";
+import { Ceremony, randomToken, Visitor } from "./fixture.mjs";
 import { begin, hasContributed, openPage, shows, startBrowser } from "./page.mjs";
 
 const MARKUP = `<img src=x onerror="document.title='run'">`;
@@ -63,11 +63,18 @@ test("three circuits get contributions from Chromium, Firefox, zkp and snarkjs, 
   const circuits = { product: "a * b", square: "a * a + b", cube: "(a + b) * (a + 1)" };
   for (const [name, formula] of Object.entries(circuits)) {
     const source = `pragma circom 2.0.0; template T() { signal input a, b; signal output c; c <== ${formula}; } component main = T();`;
-    writeFileSync(ceremony.path(`${name}.circom`), source);
-    await ceremony.run([process.execPath, join(top, "test/interop/node_modules/circom2/cli.js"), `${name}.circom`, "--r1cs", "--wasm"]);
+    compileTextInto(ceremony.scratch, name, source);
   }
   const names = Object.keys(circuits);
-  await ceremony.init("--ptau", data("product.ptau"), ...names.map((name) => `${name}.r1cs`), "--title", MARKUP, "--description", MARKUP);
+  await ceremony.init(
+    "--ptau",
+    testdata("product.ptau"),
+    ...names.map((name) => `${name}.r1cs`),
+    "--title",
+    MARKUP,
+    "--description",
+    MARKUP,
+  );
   await ceremony.serve();
   const links = await ceremony.invite(3);
   const [chromium, firefox] = [await startBrowser(t), await startBrowser(t, "firefox")];
@@ -87,7 +94,7 @@ test("three circuits get contributions from Chromium, Firefox, zkp and snarkjs, 
         "--receipt",
         receipt,
         "--ptau",
-        data("product.ptau"),
+        testdata("product.ptau"),
         "--r1cs",
         ...names.map((name) => `${name}.r1cs`),
       )
@@ -96,27 +103,19 @@ test("three circuits get contributions from Chromium, Firefox, zkp and snarkjs, 
   );
 
   writeFileSync(ceremony.path("input.json"), '{"a": 3, "b": 5}');
-  const dev = spawn(zkpProgram, ["dev", "--listen", "127.0.0.1:0", "--data-dir", ceremony.path("dev")], {
-    stdio: ["ignore", "pipe", "ignore"],
-  });
-  t.after(() => dev.kill("SIGKILL"));
-  const network = ["--url", (await once(createInterface(dev.stdout), "line"))[0].match(/http\S+/)[0]];
+  const network = ["--url", await startDevFor(t, scratchFolder())];
   for (const name of names) {
     const [key, wasm] = [ceremony.published(`${name}_final.zkey`), `${name}_js/${name}.wasm`];
-    assert.match(await ceremony.snarkjs("zkey", "verify", `${name}.r1cs`, data("product.ptau"), key), /#5 Final beacon.*ZKey Ok/s);
+    assert.match(await ceremony.snarkjs("zkey", "verify", `${name}.r1cs`, testdata("product.ptau"), key), /#5 Final beacon.*ZKey Ok/s);
     await ceremony.ok("circuit", "add", name, "--r1cs", `${name}.r1cs`, "--wasm", wasm, "--zkey", key, ...network);
     const words = wordsOf(await ceremony.ok("proof", "submit", name, "--inputs", "input.json", "--calldata", ...network));
     const verifyProof = await deploy(compile(readFileSync(ceremony.published(`${name}_verifier.sol`), "utf8")));
     assert.deepEqual([(await verifyProof(words)).valid, (await verifyProof([...words.slice(0, -1), 1n])).valid], [true, false]);
   }
 
-  const types = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css" };
-  const site = await serveHttp(t, ({ url }, response) => {
-    const path = ceremony.published(url.replace("/archive/", "") || "index.html");
-    if (!existsSync(path)) return response.writeHead(404).end();
-    response.writeHead(200, { "Content-Type": types[extname(path)] ?? "text/plain" }).end(readFileSync(path));
-  });
-  for (const url of [ceremony.url, `${site}/archive/`]) {
+  const site = await Site.start({ "/archive/": ceremony.published(".") });
+  t.after(() => site.close());
+  for (const url of [ceremony.url, `${site.origin}/archive/`]) {
     const record = await openPage(chromium, url);
     await shows(record, "#facts", "Finished");
     await (await record.$("#receipt-file")).uploadFile(receipt);
@@ -218,7 +217,7 @@ for (const curve of ["bn128", "bls12381"]) {
       const own = phase === 1 ? [] : ["--ptau", start[1], "--r1cs", start[2]];
       const { status } = await ceremony.verify(ceremony.url, "--strict", "--receipt", ceremony.entries()[2].hash, ...own);
       assert.deepEqual([status, cuts.challenge < 0], [0, true], `phase ${phase}`);
-      start = ["--ptau", ceremony.published("powers_final.ptau"), data(curve === "bn128" ? "product.r1cs" : "bls12381/product.r1cs")];
+      start = ["--ptau", ceremony.published("powers_final.ptau"), testdata(curve === "bn128" ? "product.r1cs" : "bls12381/product.r1cs")];
     }
   });
 }
@@ -226,15 +225,7 @@ for (const curve of ["bn128", "bls12381"]) {
 test("a planted secret is the one that is used, and is in no request, file, log or storage", async (t) => {
   const ceremony = await Ceremony.of(t, ["vote"], "--log-level", "debug");
   const sent = [];
-  const relay = createServer((client) => {
-    const server = connect(new URL(ceremony.url).port, "127.0.0.1").on("error", () => client.destroy());
-    client
-      .on("data", (bytes) => sent.push(bytes))
-      .on("error", () => server.destroy())
-      .pipe(server)
-      .pipe(client);
-  });
-  await once(relay.listen(0, "127.0.0.1").unref(), "listening");
+  const port = await startRelay(ceremony.url, (bytes, direction) => direction === "up" && sent.push(bytes));
   const [random, typed] = [createHash("sha512").update("planted").digest(), "planted typing"];
   const plant = (bytes) => {
     const real = crypto.getRandomValues.bind(crypto);
@@ -247,13 +238,13 @@ test("a planted secret is the one that is used, and is in no request, file, log 
   page
     .on("request", (request) => hosts.add(new URL(request.url()).host))
     .on("console", (message) => sent.push(Buffer.from(message.text())));
-  const links = (await ceremony.invite(2)).map((link) => link.replace(/:\d+\//, `:${relay.address().port}/`));
+  const links = (await ceremony.invite(2)).map((link) => link.replace(/:\d+\//, `:${port}/`));
   await page.goto(links[0]);
   await begin(page, "Alice", typed);
   await hasContributed(page);
   await browser.close();
 
-  const { buildBn128, ChaCha } = createRequire(join(top, "test/interop/"))("ffjavascript");
+  const { buildBn128, ChaCha } = interop("ffjavascript");
   const { Fr, G1 } = await buildBn128(true);
   const seed = createHash("blake2b512").update(random).update(typed).digest();
   const secret = Fr.fromRng(new ChaCha(Array.from({ length: 8 }, (_, i) => seed.readUInt32BE(4 * i))));

@@ -1,21 +1,14 @@
 // The guide's settings for nginx, in the real nginx.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { Ceremony, eventually, top, zkpProgram } from "./fixture.mjs";
+import { top } from "../harness/files.mjs";
+import { eventually, freePort } from "../harness/network.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { Ceremony } from "./fixture.mjs";
 import { begin, hasContributed, openPage, startBrowser } from "./page.mjs";
-
-async function freePort() {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address();
-  await once(server.close(), "close");
-  return port;
-}
 
 test("a browser, zkp and curl contribute through nginx with TLS, with more than its usual 1 MiB", async (t) => {
   const ceremony = new Ceremony(t);

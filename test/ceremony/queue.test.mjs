@@ -8,7 +8,9 @@ import { connect } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 
-import { Ceremony, data, eventually, randomToken, serveHttp, top, Visitor } from "./fixture.mjs";
+import { testdata, top } from "../harness/files.mjs";
+import { eventually, serveHttpFor } from "../harness/network.mjs";
+import { Ceremony, randomToken, Visitor } from "./fixture.mjs";
 
 const program = (link) => new Visitor(link, { "X-Session": randomToken() });
 
@@ -21,7 +23,7 @@ async function contributed(ceremony, visitor, { file }, command = ["contribute"]
 
 /** A proxy below the path /setup. `intercept` may answer itself, and then returns true. It can forward the request first. */
 async function startProxy(t, ceremony, intercept) {
-  const url = await serveHttp(t, async (incoming, response) => {
+  const url = await serveHttpFor(t, async (incoming, response) => {
     const body = await buffer(incoming);
     const options = { method: incoming.method, headers: incoming.headers };
     const forward = () =>
@@ -179,7 +181,7 @@ test("an open ceremony limits names, the queue, each address and the rate (ironf
   await eventually(async () => (await Promise.all(Array.from({ length: 300 }, isRefused))).includes(true));
   assert.equal(
     (await local.request("GET", "vote.r1cs", undefined, { Range: "bytes=1-3" })).bytes.toString(),
-    readFileSync(data("product.r1cs")).subarray(1, 4).toString(),
+    readFileSync(testdata("product.r1cs")).subarray(1, 4).toString(),
   );
 });
 

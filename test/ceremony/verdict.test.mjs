@@ -2,12 +2,13 @@
 import { strict as assert } from "node:assert";
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { test } from "node:test";
 
-import { Ceremony, data, snarkjsProgram, Visitor } from "./fixture.mjs";
+import { testdata } from "../harness/files.mjs";
+import { interop } from "../harness/programs.mjs";
+import { Ceremony, Visitor } from "./fixture.mjs";
 
-const snarkjs = createRequire(snarkjsProgram[1])("snarkjs");
+const snarkjs = interop("snarkjs");
 
 /** Lets `make` contribute to the key of a turn, as a user of snarkjs does. Returns the key that was downloaded, and the hash. */
 async function contributeByHand(ceremony, visitor, make) {
@@ -40,8 +41,8 @@ test("each piece of evidence is needed", async (t) => {
   for (const path of [ceremony.published("record.jsonl"), ceremony.published("README.md"), "answer.json"]) {
     await lacks(["no_receipt"], ceremony, "--receipt", path, ...own);
   }
-  await lacks(["unknown_powers"], ceremony, "--receipt", alice, "--r1cs", data("product.r1cs"), "--trust-ptau");
-  await lacks(["unknown_circuit"], ceremony, "--receipt", alice, "--ptau", data("product.ptau"));
+  await lacks(["unknown_powers"], ceremony, "--receipt", alice, "--r1cs", testdata("product.r1cs"), "--trust-ptau");
+  await lacks(["unknown_circuit"], ceremony, "--receipt", alice, "--ptau", testdata("product.ptau"));
   await lacks(["unused_key"], ceremony, "--receipt", alice, "--zkey", first.key, ...own);
 
   await lacks([], ceremony, "--receipt", first.hash, second.hash, "--zkey", first.key, second.key, ...own);

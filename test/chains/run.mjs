@@ -3,9 +3,9 @@ import { strict as assert } from "node:assert";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 
+import { R as BN_ORDER } from "../harness/files.mjs";
 import { onCurve, R as BLS_ORDER } from "../interop/bls12_381/curve.mjs";
 import { powersOfTau, proven, signals } from "../interop/shapes.mjs";
-import { R as BN_ORDER } from "../interop/spelled.mjs";
 import { check, file, runChecks, zkpOk } from "../interop/tools.mjs";
 import * as verifiers from "./verifiers.mjs";
 

@@ -4,13 +4,12 @@ import { strict as assert } from "node:assert";
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 import { Address, beginCell, Cell } from "@ton/core";
 import { Blockchain, createShardAccount } from "@ton/sandbox";
 import { runTolkCompiler } from "@ton/tolk-js";
+import { top } from "../harness/files.mjs";
 
-const top = fileURLToPath(new URL("../..", import.meta.url));
 const work = join(top, "build/chains");
 const guide = readFileSync(join(top, "docs/guides/verifiers.md"), "utf8");
 

@@ -1,8 +1,8 @@
 // Deleting circuits, and the page of usage.
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
+import { testdata } from "../harness/files.mjs";
 import { file, zkpOk } from "../interop/tools.mjs";
-import { testdata } from "../interop/verdicts/files.mjs";
 import { inspect, keysOf, shows } from "./browser.mjs";
 import { startDevelopmentNetwork } from "./fixture.mjs";
 

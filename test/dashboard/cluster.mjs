@@ -1,27 +1,14 @@
 // The cluster (scripts/cluster) whose dashboard is tested, and a circuit that it does not have from the start.
 import { strict as assert } from "node:assert";
 import { writeFileSync } from "node:fs";
-import { cluster } from "../harness/network.mjs";
-import { compileCircuit, file, zkpOk } from "../interop/tools.mjs";
+import { Api, cluster } from "../harness/network.mjs";
+import { compileText, file, zkpOk } from "../interop/tools.mjs";
 
 export { cluster };
 export const url = `http://${cluster("address", "api-gateway")}`;
 
-export async function api(method, path, body) {
-  const answer = await fetch(url + path, {
-    method,
-    // A connection for each call: while a program runs, Node does not see that the server closes an idle one.
-    headers: {
-      Authorization: `Bearer ${process.env.ZKP_API_KEY}`,
-      Connection: "close",
-      "Content-Type": "application/json",
-    },
-    body: body && JSON.stringify(body),
-  });
-  const json = await answer.json();
-  assert.ok(answer.ok, `${method} ${path}: ${JSON.stringify(json)}`);
-  return json;
-}
+const gateway = new Api(url, process.env.ZKP_API_KEY);
+export const api = (...request) => gateway.call(...request);
 
 // Logs in, and returns the cookie of the session.
 export async function createSession() {
@@ -38,12 +25,7 @@ export const submit = (circuit, inputs, labels) =>
   api("POST", "/api/v1/proof", { circuit_type: circuit, inputs, labels });
 
 // Returns the completed task.
-export async function prove(circuit, inputs, labels) {
-  const { task_id: id } = await submit(circuit, inputs, labels);
-  const task = await api("GET", `/api/v1/proof/${id}?wait=60s`);
-  assert.equal(task.status, "completed");
-  return task;
-}
+export const prove = (circuit, inputs, labels) => gateway.prove({ circuit_type: circuit, inputs, labels });
 
 // Lets the page see states that a healthy cluster does not have. For each GET request with a path below /api/v1,
 // changes[path](json, parameters) returns what the page gets instead of the gateway's answer.
@@ -73,9 +55,8 @@ template Vote() {
 }
 component main {public [choice]} = Vote();
 `;
-  writeFileSync(file("vote.circom"), source);
+  compileText("vote", source);
   writeFileSync(file("vote.json"), JSON.stringify({ weights: [1, 2, 3], choice: 1 }));
-  compileCircuit(file("vote.circom"));
   for (const key of keys) zkpOk("groth16", "setup", file("vote.r1cs"), file(key));
 }
 

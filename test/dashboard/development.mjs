@@ -1,7 +1,7 @@
 // The dashboard of a new `zkp dev`, which has no API keys and few values to draw.
 import { strict as assert } from "node:assert";
+import { testdata } from "../harness/files.mjs";
 import { zkpOk } from "../interop/tools.mjs";
-import { testdata } from "../interop/verdicts/files.mjs";
 import { inspect, open, shows } from "./browser.mjs";
 import { startDevelopmentNetwork } from "./fixture.mjs";
 

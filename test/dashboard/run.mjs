@@ -34,7 +34,7 @@ const groups = [
   testAccounts,
 ];
 
-await inScratchFolder("dashboard", async () => {
+await inScratchFolder(async () => {
   prepareCluster();
   const browser = await openBrowser();
   try {

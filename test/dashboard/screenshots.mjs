@@ -36,7 +36,7 @@ async function picture(page, name, address, selector, text, screen = desktop) {
   console.log(`wrote ${folder}/dashboard-${name}.png`);
 }
 
-await inScratchFolder("screenshots", async () => {
+await inScratchFolder(async () => {
   prepareCluster();
   await work();
   const browser = await openBrowser();

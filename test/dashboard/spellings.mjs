@@ -2,6 +2,7 @@
 import { strict as assert } from "node:assert";
 import { writeFileSync } from "node:fs";
 import { test } from "node:test";
+import { R } from "../harness/files.mjs";
 import * as spelled from "../interop/spelled.mjs";
 import { file, zkpOk } from "../interop/tools.mjs";
 import { inspect, shows } from "./browser.mjs";
@@ -48,7 +49,7 @@ export async function testSpellings(inPage) {
   });
   await inPage("the page of a task shows the warnings about its inputs", async ({ page, allowErrors }) => {
     allowErrors(/status of 422 .*proof$/);
-    await submitFile(page, "spelled", spelled.withK(`"${spelled.R}"`));
+    await submitFile(page, "spelled", spelled.withK(`"${R}"`));
     await submitWithReduction(page);
     await shows(page, "#warnings", "reduced");
     await inspect(page);

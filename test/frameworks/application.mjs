@@ -3,7 +3,8 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 
-import { Project, top } from "../projects/project.mjs";
+import { top } from "../harness/files.mjs";
+import { Project } from "../projects/project.mjs";
 
 export const isReal = process.env.ZKP_SNARKJS === "real";
 /** The options of a test that snarkjs does not pass. */

@@ -9,7 +9,8 @@ import { promisify } from "node:util";
 
 import { Browser, versionOf } from "../browsers/browser.mjs";
 import { Site } from "../browsers/site.mjs";
-import { assertSnarkjsAccepts, top } from "../projects/project.mjs";
+import { top } from "../harness/files.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
 import { installApplication, isReal, onlyOurs } from "./application.mjs";
 
 const tools = createRequire(join(top, "clients/js/package.json"));

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { renameSync, rmSync } from "node:fs";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { test } from "node:test";
 
-import { assertSnarkjsAccepts } from "../projects/project.mjs";
+import { freePort } from "../harness/network.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
 import { installApplication, isReal, onlyOurs } from "./application.mjs";
 import { recipeFiles } from "./manual.mjs";
 
@@ -32,14 +32,6 @@ const WHERE = {
   "pages/api/old.js": `import { where } from "snarkjs";
     export default async function handler(request, response) { response.json(await where()); }`,
 };
-
-async function freePort() {
-  const server = createServer();
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const { port } = server.address();
-  await once(server.close(), "close");
-  return port;
-}
 
 /** Starts a server, and returns a function that posts to it. */
 async function serve(t, project, cwd, args) {

@@ -3,7 +3,7 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { top } from "../projects/project.mjs";
+import { top } from "../harness/files.mjs";
 import { installApplication, isReal, onlyOurs } from "./application.mjs";
 import { recipeFiles } from "./manual.mjs";
 

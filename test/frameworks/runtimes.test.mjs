@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertSnarkjsAccepts } from "../projects/project.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
 import { installApplication, onlyOurs } from "./application.mjs";
 import { recipe, recipeFiles } from "./manual.mjs";
 

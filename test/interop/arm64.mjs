@@ -2,17 +2,15 @@
 //
 //   ZKP=PROGRAM node test/interop/arm64.mjs     PROGRAM runs it in QEMU; `scripts/ci unit arm64` writes it
 import { strict as assert } from "node:assert";
-import { join } from "node:path";
 import * as snarkjs from "snarkjs";
-import { check, file, here, readJson, runChecks, zkpOk } from "./tools.mjs";
+import { testdata } from "../harness/files.mjs";
+import { check, file, readJson, runChecks, zkpOk } from "./tools.mjs";
 import { checkCircuit } from "./witness.mjs";
-
-const product = (ending) => join(here, "../../test/data", `product.${ending}`);
 
 await runChecks("arm64", async () => {
   await check("snarkjs verifies the proof of a witness and a key that circom and snarkjs made", async () => {
-    zkpOk("groth16", "prove", product("zkey"), product("wtns"), file("proof.json"), file("public.json"));
-    const verificationKey = await snarkjs.zKey.exportVerificationKey(product("zkey"));
+    zkpOk("groth16", "prove", testdata("product.zkey"), testdata("product.wtns"), file("proof.json"), file("public.json"));
+    const verificationKey = await snarkjs.zKey.exportVerificationKey(testdata("product.zkey"));
     assert.ok(await snarkjs.groth16.verify(verificationKey, readJson("public.json"), readJson("proof.json")));
   });
   await checkCircuit("poseidon");

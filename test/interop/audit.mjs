@@ -1,11 +1,11 @@
 // `zkp audit`: whether files belong together, unused public signals, and its exit status. forgeable.mjs has the unsafe keys.
 import { strict as assert } from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
-import { check, circuitPath, compileCircuit, file, here, zkp, zkpOk } from "./tools.mjs";
+import { testdata } from "../harness/files.mjs";
+import { theirTemplates } from "../harness/programs.mjs";
+import { check, compileCircuit, compileText, file, saved, zkp, zkpOk } from "./tools.mjs";
 import { r1cs, wasm } from "./unsafe_keys.mjs";
-import { saved, testdata } from "./verdicts/files.mjs";
 
 function audit(...paths) {
   const { status, stdout, stderr } = zkp("audit", "--json", ...paths);
@@ -28,10 +28,8 @@ function makeKey(system, circuit, name) {
 
 const changed = (path, name, change) => saved(name, change(readFileSync(path)));
 
-async function contractOfSnarkjs(system, zkey) {
-  const template = readFileSync(join(here, `node_modules/snarkjs/templates/verifier_${system}.sol.ejs`), "utf8");
-  return saved("theirs.sol", await snarkjs.zKey.exportSolidityVerifier(zkey, { [system]: template }));
-}
+const contractOfSnarkjs = async (system, zkey) =>
+  saved("theirs.sol", await snarkjs.zKey.exportSolidityVerifier(zkey, theirTemplates(system)));
 
 async function checkBelonging(system) {
   const ptau = file("honest.ptau");
@@ -68,7 +66,7 @@ async function checkBelonging(system) {
 }
 
 function checkUnusedSignals() {
-  compileCircuit(circuitPath("loose"));
+  compileCircuit("loose");
   const { findings } = audit(file("loose.r1cs"), file("loose.sym"));
   assert.deepEqual(
     findings.map(({ severity, kind }) => `${severity} ${kind}`),
@@ -85,8 +83,7 @@ function checkUnusedSignals() {
 }
 
 async function checkWithoutPublicSignals() {
-  writeFileSync(file("hidden.circom"), "pragma circom 2.0.0; template T() { signal input x; x * x === 9; } component main = T();");
-  compileCircuit(file("hidden.circom"));
+  compileText("hidden", "pragma circom 2.0.0; template T() { signal input x; x * x === 9; } component main = T();");
   const { zkey, sol } = makeKey("fflonk", file("hidden.r1cs"), "hidden");
   assert.equal(audit(zkey, sol, await contractOfSnarkjs("fflonk", zkey)).kinds, "");
 }

@@ -3,7 +3,7 @@
 //
 //   ZKP=build/release/bin/zkp node test/interop/bls12_381.mjs
 import { strict as assert } from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
 import { checkContracts } from "./bls12_381/contracts.mjs";
 import { onCurve, R, replaced } from "./bls12_381/curve.mjs";
@@ -11,7 +11,7 @@ import { checkNetwork } from "./bls12_381/network.mjs";
 import { checkMixtures, checkSubgroups } from "./bls12_381/refusals.mjs";
 import { checkChains } from "./chains.mjs";
 import { fromFile, powersOfTau, proven, rounds, signals, sums } from "./shapes.mjs";
-import { check, file, runChecks, zkp, zkpOk } from "./tools.mjs";
+import { check, file, runChecks, saved, zkp, zkpOk } from "./tools.mjs";
 
 const chain = fromFile("squares", { a: String(R - 1n), b: -11 });
 const CIRCUITS = [signals(1), signals(5), sums(9), rounds(4), { ...chain, source: chain.source.replace("(1000)", "(200)") }];
@@ -23,11 +23,10 @@ async function checkProofs(protocol, circuit, ptau) {
     assert.ok(await snarkjs[protocol].verify(key, ours, proof));
     const theirs = await snarkjs[protocol].fullProve(circuit.inputs, paths.wasm, paths.zkey);
     assert.deepEqual(theirs.publicSignals, ours);
-    writeFileSync(file("their_proof.json"), JSON.stringify(theirs.proof));
+    saved("their_proof.json", theirs.proof);
     const verify = (signalsFile) => zkp(protocol, "verify", paths.key, signalsFile, file("their_proof.json"), "--allow-insecure-setup");
     assert.equal(verify(paths.signals).status, 0);
-    writeFileSync(file("changed.json"), JSON.stringify(replaced(ours, 0, "1")));
-    assert.equal(verify(file("changed.json")).status, 1);
+    assert.equal(verify(saved("changed.json", replaced(ours, 0, "1"))).status, 1);
   });
   if (protocol !== "groth16") return;
   await check(`${title}: snarkjs accepts the proof of a prepared key`, async () => {

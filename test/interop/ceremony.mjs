@@ -3,7 +3,7 @@
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
-import { check, compileCircuit, file, readJson, zkp, zkpOk } from "./tools.mjs";
+import { check, compileText, file, zkp, zkpOk } from "./tools.mjs";
 
 const power = 10; // 1024 rows: Poseidon with two inputs and a few more constraints
 
@@ -31,8 +31,7 @@ component main {public [label]} = Commitment();
 export const inputs = { value: "305419896", salt: "987654321987654321", label: "42" };
 
 export async function makeCeremony() {
-  writeFileSync(file("circuit.circom"), circuit);
-  compileCircuit(file("circuit.circom"));
+  compileText("circuit", circuit);
   const curve = await snarkjs.curves.getCurveFromName("bn128");
   const { newAccumulator, contribute } = snarkjs.powersOfTau;
   await newAccumulator(curve, power, file("0.ptau"));
@@ -51,7 +50,7 @@ const beaconValue = "000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1
 const theirsAccepts = (key) => snarkjs.zKey.verifyFromR1cs(file("circuit.r1cs"), file("final.ptau"), file(key));
 const oursAccepts = (key) => zkp("zkey", "verify", file("circuit.r1cs"), file("final.ptau"), file(key));
 
-async function checkKeys() {
+export async function checkCeremony() {
   await check("a ceremony of zkp's alone is accepted by snarkjs and zkp", async () => {
     zkpOk("groth16", "setup", file("circuit.r1cs"), file("final.ptau"), file("c0.zkey"));
     zkpOk("zkey", "contribute", file("c0.zkey"), file("c1.zkey"), "--name=Zoë", "-e=some text");
@@ -62,17 +61,6 @@ async function checkKeys() {
     assert.equal(ours.status, 0, ours.stderr);
     assert.match(ours.stdout, /contribution #1 Zoë:\n/);
     assert.ok(ours.stdout.includes(`Beacon generator: ${beaconValue}\nBeacon iterations Exp: 10\n`));
-  });
-  await check("its key makes proofs that snarkjs verifies by the exported verification key", async () => {
-    zkpOk("groth16", "prove", file("c3.zkey"), file("circuit.wtns"), file("cp.json"), file("cs.json"));
-    zkpOk("zkey", "export", "verificationkey", file("c3.zkey"), file("cvk.json"));
-    assert.ok(await snarkjs.groth16.verify(readJson("cvk.json"), readJson("cs.json"), readJson("cp.json")));
-  });
-  await check("contributions of snarkjs and zkp go on from each other", async () => {
-    zkpOk("zkey", "contribute", file("circuit.zkey"), file("m1.zkey"), "-n", "zkp", "-e", "more");
-    await snarkjs.zKey.contribute(file("m1.zkey"), file("m2.zkey"), "snarkjs again", "entropy");
-    assert.ok(await theirsAccepts("m2.zkey"));
-    assert.equal(oursAccepts("m2.zkey").status, 0);
   });
   await check("zkp prints the contribution's hash that snarkjs computes", async () => {
     const hash = await snarkjs.zKey.contribute(file("c3.zkey"), file("h.zkey"), "hash", "entropy");
@@ -97,50 +85,4 @@ async function checkKeys() {
     assert.equal(oursAccepts("damaged.zkey").status, 1);
     assert.ok(!(await theirsAccepts("damaged.zkey").catch(() => false)));
   });
-}
-
-async function checkPowers() {
-  const curve = await snarkjs.curves.getCurveFromName("bn128");
-  const { newAccumulator, contribute, beacon, preparePhase2, truncate, verify } = snarkjs.powersOfTau;
-  await newAccumulator(curve, 3, file("p0.ptau"));
-  await contribute(file("p0.ptau"), file("p1.ptau"), "first", "some entropy");
-  await contribute(file("p1.ptau"), file("p2.ptau"), "second", "more entropy");
-  await beacon(file("p2.ptau"), file("p3.ptau"), "last", beaconValue, 10);
-  await preparePhase2(file("p3.ptau"), file("p4.ptau"));
-  await truncate(file("p4.ptau"), file("cut"));
-  const ours = (name) => zkp("powersoftau", "verify", file(name));
-  for (const name of ["p1.ptau", "p3.ptau", "p4.ptau", "cut02.ptau"]) {
-    await check(`zkp powersoftau verify accepts what snarkjs made: ${name}`, async () => {
-      const result = ours(name);
-      assert.equal(result.status, 0, result.stderr);
-    });
-  }
-  await check("powers without a contribution are refused", () => {
-    assert.match(ours("p0.ptau").stderr, /no contribution/);
-  });
-  await check("a swapped pair of points in any section is refused by both", async () => {
-    const whole = readFileSync(file("p4.ptau"));
-    for (let offset = 12; offset < whole.length;) {
-      const section = whole.readUInt32LE(offset);
-      const size = Number(whole.readBigUInt64LE(offset + 4));
-      const pointBytes = section === 3 || section === 13 ? 128 : 64;
-      if ([2, 3, 4, 5, 12, 13, 14, 15].includes(section)) {
-        const at = offset + 12 + size - 2 * pointBytes;
-        const bytes = Buffer.from(whole);
-        whole.copy(bytes, at, at + pointBytes, at + 2 * pointBytes);
-        whole.copy(bytes, at + pointBytes, at, at + pointBytes);
-        writeFileSync(file("swapped.ptau"), bytes);
-        const result = ours("swapped.ptau");
-        assert.equal(result.status, 1, `section ${section}`);
-        assert.match(result.stderr, new RegExp(`section ${section} is not`));
-        assert.ok(!(await verify(file("swapped.ptau"))), `snarkjs accepts section ${section}`);
-      }
-      offset += 12 + size;
-    }
-  });
-}
-
-export async function checkCeremony() {
-  await checkKeys();
-  await checkPowers();
 }

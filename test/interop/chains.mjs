@@ -2,12 +2,13 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { bls12_381 } from "../../clients/js/node_modules/@noble/curves/bls12-381.js";
+import { jsonIn } from "../harness/files.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
 import { outsideInJson, R, testFile } from "./bls12_381/curve.mjs";
-import { check, file, zkp, zkpJson, zkpOk, zkpProgram } from "./tools.mjs";
-import { jsonIn, saved } from "./verdicts/files.mjs";
+import { check, file, saved, zkp, zkpJson, zkpOk } from "./tools.mjs";
 
 const [key, signals, proof] = ["verification_key.json", "public.json", "proof.json"].map(testFile);
 const exported = (...files) => JSON.parse(zkpOk("export", "--for", "ton", ...files));
@@ -45,7 +46,7 @@ export async function checkChains() {
     assert.deepEqual(exported(saved("key.gz", gzipSync(readFileSync(testFile("product.zkey")))), file("task.json")), all);
     assert.deepEqual(exported(key, saved("full.json", { proof: jsonIn(proof), publicSignals: jsonIn(signals) })), all);
     assert.deepEqual({ ...exported(key), ...exported(signals, proof) }, all);
-    const run = (files, options) => JSON.parse(spawnSync(resolve(zkpProgram), ["export", "--for=ton", ...files], options).stdout);
+    const run = (files, options) => JSON.parse(spawnSync(zkpProgram, ["export", "--for=ton", ...files], options).stdout);
     assert.deepEqual(run([], { cwd: join(key, "..") }), all);
     assert.deepEqual(run(["-", key], { input: JSON.stringify(task) }), all);
   });

@@ -4,13 +4,13 @@
 //
 // FILE is a test file of circomlib, such as eddsa. By default a few that take little time. Ends with status 1 if a test
 // passes with circom's calculator and fails with `zkp`, or if none of a file passes with circom's calculator.
-import { spawnSync } from "node:child_process";
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import Mocha from "mocha";
 import * as snarkjs from "snarkjs";
-import { check, compileCircuit, file, runChecks, zkpProgram } from "./tools.mjs";
+import { compileInto } from "../harness/programs.mjs";
+import { check, file, runChecks, saved, zkp } from "./tools.mjs";
 
 const require = createRequire(import.meta.url);
 const circomTester = require("circom_tester");
@@ -27,9 +27,8 @@ const calculators = {
     return (inputs, checks) => calculator.calculateWitness(inputs, checks);
   },
   zkp: async (wasm) => async (inputs) => {
-    const [input, witness] = [file("input.json"), file("witness.wtns")];
-    writeFileSync(input, JSON.stringify(inputs, (_, value) => (typeof value === "bigint" ? String(value) : value)));
-    const result = spawnSync(zkpProgram, ["wtns", "calculate", wasm, input, witness], { encoding: "utf8" });
+    const witness = file("witness.wtns");
+    const result = zkp("wtns", "calculate", wasm, saved("input.json", inputs), witness);
     if (result.status !== 0) throw new Error(`zkp: ${result.stderr}`);
     return snarkjs.wtns.exportJson(witness);
   },
@@ -47,7 +46,7 @@ const compiled = new Set();
 function replaceCalculator(makeCalculator) {
   circomTester.wasm = async (path) => {
     const name = basename(path, ".circom");
-    if (!compiled.has(name)) compileCircuit(path, "--O2"); // one test counts constraints
+    if (!compiled.has(name)) compileInto(file("."), path, "--O2"); // one test counts constraints
     compiled.add(name);
     return new Circuit(name, await makeCalculator(file(`${name}_js/${name}.wasm`)));
   };

@@ -4,25 +4,22 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { once } from "node:events";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import * as snarkjs from "snarkjs";
+import { top } from "../harness/files.mjs";
+import { realSnarkjs } from "../harness/programs.mjs";
 import { hasBrowser, withWebsite } from "./browser.mjs";
 import { checkLikeSnarkjs } from "./like_snarkjs.mjs";
-import { removeWasm, scriptsForPages } from "./like_snarkjs/places.mjs";
-import { startDev } from "../harness/network.mjs";
-import { check, circuitPath, compileCircuit, file, here, skip, zkpOk } from "./tools.mjs";
+import { removeWasm } from "./like_snarkjs/places.mjs";
+import { Api, withDev } from "../harness/network.mjs";
+import { check, compileCircuit, file, skip, zkpOk } from "./tools.mjs";
 
-const require = createRequire(import.meta.url);
-const snarkjsFolder = join(dirname(require.resolve("snarkjs")), "..");
-const client = join(here, "../../clients/js");
+const client = join(top, "clients/js");
 
 // A folder as the example expects it: with the circuit's files, and with the package as npm installs it.
 function makeProject() {
-  compileCircuit(circuitPath("squares"));
+  compileCircuit("squares");
   mkdirSync(file("app/node_modules/zkp-network"), { recursive: true });
   cpSync(file("squares_js/squares.wasm"), file("app/circuit.wasm"));
   zkpOk("groth16", "setup", file("squares.r1cs"), file("app/circuit_final.zkey"));
@@ -34,7 +31,7 @@ function makeProject() {
 
 // The README's example that proves, in the language.
 function exampleOf(language) {
-  const blocks = readFileSync(join(snarkjsFolder, "README.md"), "utf8").split("```");
+  const blocks = readFileSync(join(realSnarkjs, "README.md"), "utf8").split("```");
   return blocks
     .find((text) => text.startsWith(`${language}\n`) && text.includes("fullProve"))
     .slice(language.length + 1);
@@ -65,37 +62,6 @@ const interrupted = `
   const onProgress = process.env.KILL && (() => process.kill(process.pid, "SIGKILL"));
   console.log((await client.prove("circuit_final", { a: 3, b: 4 }, { onProgress, idempotencyKey: process.env.KEY })).taskId);
 `;
-
-async function checkFunctions() {
-  const ours = await import(pathToFileURL(file("app/node_modules/zkp-network/dist/node.js")));
-  const [wasm, zkey] = ["app/circuit.wasm", "app/circuit_final.zkey"].map(file);
-  const inputs = { a: "-3", b: ["0x10"] };
-  await check("client: the functions of snarkjs return what snarkjs returns", async () => {
-    const theirs = { type: "mem" };
-    const witness = { type: "mem" };
-    await snarkjs.wtns.calculate(inputs, wasm, theirs);
-    await ours.wtns.calculate(inputs, wasm, witness);
-    assert.deepEqual(witness.data, theirs.data);
-    const key = await snarkjs.zKey.exportVerificationKey(zkey);
-    assert.deepEqual(await ours.zKey.exportVerificationKey(zkey), key);
-    const { proof, publicSignals } = await snarkjs.groth16.prove(zkey, theirs);
-    assert.equal(
-      await ours.groth16.exportSolidityCallData(proof, publicSignals),
-      await snarkjs.groth16.exportSolidityCallData(proof, publicSignals),
-    );
-    assert.ok(await ours.groth16.verify(key, publicSignals, proof));
-    assert.ok(!(await ours.groth16.verify(key, ["1"], proof)));
-    assert.ok(await ours.groth16.verify({ ...key, curve: "alt_bn128" }, publicSignals, proof));
-    const [x, y] = proof.pi_a;
-    const g2 = [...proof.pi_b.slice(0, 2), ["1", "1"]];
-    for (const wrong of [{ pi_c: proof.pi_a }, { pi_a: [x, y, "2"] }, { pi_a: ["0", "1", "0"] }, { pi_b: g2 }]) {
-      assert.ok(!(await ours.groth16.verify(key, publicSignals, { ...proof, ...wrong })));
-    }
-
-    const inMemory = { type: "mem", data: readFileSync(zkey) };
-    assert.deepEqual((await ours.groth16.fullProve(inputs, wasm, inMemory)).publicSignals, publicSignals);
-  });
-}
 
 async function checkReceipts(url, ca) {
   await check("client: a receipt shows that a worker of this network has made the proof", async () => {
@@ -140,37 +106,24 @@ const prove = `
     new snarkjs.Client(network).prove("circuit_final", { a: 5, b: 6 }, { onProgress, idempotencyKey: "visit-1" }).then(say);
   </script>`;
 
-async function checkPages() {
-  const names = ["circuit.wasm", "circuit_final.zkey", "verification_key.json"];
-  const files = {
-    ...Object.fromEntries(names.map((name) => [name, readFileSync(file(`app/${name}`))])),
-    ...scriptsForPages(),
-    "example.html": exampleOf("html") + click,
-    "prove.html": prove,
-  };
-  await withWebsite(files, ["circuit_final"], async (url, visit) => {
-    await check("client: snarkjs' example runs in a page of another website, with a token", async () => {
-      assert.deepEqual(await visit("example.html"), { valid: "true" });
-    });
-    await check(
-      "client: a browser that was killed while its page waited gets the page's proof, and not another one",
-      async () => {
-        const before = (await tasksOf(url)).length;
-        assert.equal((await visit("prove.html")).progress, 0);
-        const proof = await visit("prove.html", (said) => said.taskId);
-        assert.equal(proof.publicSignals?.length, 1, JSON.stringify(proof));
-        assert.equal((await tasksOf(url)).length, before + 1);
-      },
-    );
+async function checkPages(site, url) {
+  for (const name of ["circuit.wasm", "circuit_final.zkey", "verification_key.json"]) site.put(`/${name}`, readFileSync(file(`app/${name}`)));
+  const token = () => new Api(url).token({ circuits: ["circuit_final"], origin: site.origin, visitor: "ann" });
+  site.handlers.set("/token", async (_, response) => response.end(await token()));
+  const start = `<script>const network = { url: "${url}", key: async () => (await fetch("token")).text() };</script>`;
+  await check("client: snarkjs' example runs in a page of another website, with a token", async () => {
+    assert.deepEqual(await site.visit(start + exampleOf("html") + click), { valid: "true" });
+  });
+  await check("client: a browser that was killed while its page waited gets the page's proof, and not another one", async () => {
+    const before = (await tasksOf(url)).length;
+    assert.equal((await site.visit(start + prove)).progress, 0);
+    const proof = await site.visit(start + prove, (said) => said.taskId);
+    assert.equal(proof.publicSignals?.length, 1, JSON.stringify(proof));
+    assert.equal((await tasksOf(url)).length, before + 1);
   });
 }
 
-export async function checkClient() {
-  makeProject();
-  writeExamples();
-  await checkFunctions();
-
-  const { child, url } = await startDev(file("client-data"));
+async function checkExamples(url) {
   const checkExample = (place, settings) =>
     check(`client: snarkjs' example runs as ESM and CommonJS, with: ${place}`, async () => {
       assert.equal(JSON.parse(run("where.mjs", settings).stdout).place, place);
@@ -179,30 +132,31 @@ export async function checkClient() {
         assert.match(stdout, /"pi_a"[^]*\nVerification OK\n$/, stderr);
       }
     });
-  try {
-    await checkExample("server", { SERVER: url });
-    await checkExample("wasm");
-    removeWasm(file("app/node_modules/zkp-network"));
-    await check("client: without anything that proves, the error names the ways", async () => {
-      const { status, stderr } = run("example.cjs");
-      assert.notEqual(status, 0);
-      assert.match(stderr, /no modules.*configure.*install the package/);
-    });
-    await check("client: a process that was killed while it waited gets its proof, and not another one", async () => {
-      writeFileSync(file("app/interrupted.mjs"), interrupted);
-      const before = await tasksOf(url);
-      assert.equal(run("interrupted.mjs", { ZKP_URL: url, KEY: "killed-order", KILL: "1" }).signal, "SIGKILL");
-      const { stdout, stderr } = run("interrupted.mjs", { ZKP_URL: url, KEY: "killed-order" });
-      const added = (await tasksOf(url)).filter((id) => !before.includes(id));
-      assert.deepEqual(added, [stdout.trim()], stderr);
-      assert.notEqual(run("interrupted.mjs", { ZKP_URL: url }).stdout, stdout, "a later call is a new proof");
-    });
-    await checkReceipts(url, readFileSync(file("client-data/ca.crt"), "utf8"));
-  } finally {
-    child.kill();
-    await once(child, "exit");
-  }
+  await checkExample("server", { SERVER: url });
+  await checkExample("wasm");
+  removeWasm(file("app/node_modules/zkp-network"));
+  await check("client: without anything that proves, the error names the ways", async () => {
+    const { status, stderr } = run("example.cjs");
+    assert.notEqual(status, 0);
+    assert.match(stderr, /no modules.*configure.*install the package/);
+  });
+  await check("client: a process that was killed while it waited gets its proof, and not another one", async () => {
+    writeFileSync(file("app/interrupted.mjs"), interrupted);
+    const before = await tasksOf(url);
+    assert.equal(run("interrupted.mjs", { ZKP_URL: url, KEY: "killed-order", KILL: "1" }).signal, "SIGKILL");
+    const { stdout, stderr } = run("interrupted.mjs", { ZKP_URL: url, KEY: "killed-order" });
+    const added = (await tasksOf(url)).filter((id) => !before.includes(id));
+    assert.deepEqual(added, [stdout.trim()], stderr);
+    assert.notEqual(run("interrupted.mjs", { ZKP_URL: url }).stdout, stdout, "a later call is a new proof");
+  });
+  await checkReceipts(url, readFileSync(file("client-data/ca.crt"), "utf8"));
+}
+
+export async function checkClient() {
+  makeProject();
+  writeExamples();
+  await withDev(file("client-data"), checkExamples);
   await checkLikeSnarkjs();
-  if (hasBrowser()) await checkPages();
-  else skip("the client in a browser: there is no chromium");
+  if (!hasBrowser()) return skip("the client in a browser: there is no chromium");
+  await withWebsite((site) => withDev(file("client-data"), (url) => checkPages(site, url), ["--cors-origin", site.origin]));
 }

@@ -10,50 +10,26 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { setTimeout as wait } from "node:timers/promises";
 import * as snarkjs from "snarkjs";
-import { cluster, clusterWith } from "../harness/network.mjs";
+import { brokenWitness } from "../harness/files.mjs";
+import { Api, cluster, clusterWith, eventually } from "../harness/network.mjs";
 import { writeChain, writeChainProgram } from "./chain.mjs";
 import { circuits, inputsOf } from "./circuits.mjs";
-import { circuitPath, compileCircuit, file, inScratchFolder, zkp, zkpJson, zkpOk } from "./tools.mjs";
+import { compileCircuit, compileText, file, inScratchFolder, saved, withKey, zkp, zkpJson, zkpOk, zkpRefuses } from "./tools.mjs";
 
 const api = `http://${cluster("address", "api-gateway").trim()}`;
-// A connection for each call: while a program runs, Node does not see that the server closes an idle one.
-const headers = { Authorization: `Bearer ${process.env.ZKP_API_KEY}`, Connection: "close" };
+const gateway = new Api(api, process.env.ZKP_API_KEY);
 const taskCount = Number(process.argv[2] ?? 300);
 const constraintCount = Number(process.argv[3] ?? 60000);
 const witnessCount = Number(process.argv[4] ?? 12);
 const witnessMib = Number(process.argv[5] ?? 2);
 const workers = ["worker-1", "worker-2"];
 
-async function call(method, path, body) {
-  const answer = await fetch(api + path, {
-    method,
-    headers: { ...headers, ...(body && { "Content-Type": "application/json" }) },
-    body: body && JSON.stringify(body),
-  });
-  return { status: answer.status, json: await answer.json() };
-}
-async function submit(circuit, inputs, options = {}) {
-  const { status, json } = await call("POST", "/api/v1/proof", { circuit_type: circuit, inputs, options });
-  assert.equal(status, 202, JSON.stringify(json));
-  return json.task_id;
-}
-async function ended(id) {
-  const end = Date.now() + 15 * 60_000;
-  for (;;) {
-    const { json } = await call("GET", `/api/v1/proof/${id}?wait=30s`);
-    if (["completed", "failed", "cancelled"].includes(json.status)) return json;
-    assert.ok(Date.now() < end, `task ${id} is still ${json.status} after 15 minutes`);
-  }
-}
-async function until(condition, what) {
-  const end = Date.now() + 60_000;
-  while (!(await condition())) {
-    assert.ok(Date.now() < end, `${what}: not within a minute`);
-    await wait(5);
-  }
-}
+const submit = (circuit, inputs, options = {}) => gateway.submit({ circuit_type: circuit, inputs, options });
+const { ended } = gateway;
+// The words of the command that registers these files.
+const adding = (name, { r1cs, zkey, wasm }) => ["circuit", "add", name, "--r1cs", r1cs, "--zkey", zkey, "--wasm", wasm, "--url", api];
+const compiled = {};
 
 const clusterFolder = process.env.ZKP_CLUSTER_DIR ?? "build/cluster";
 const pidOf = (node) => Number(readFileSync(join(clusterFolder, "pids", node), "utf8"));
@@ -69,13 +45,9 @@ function loadsOf(worker) {
 async function register() {
   for (const name of Object.keys(circuits)) {
     await test(`${name}: registered with a key, and its example proved`, async () => {
-      compileCircuit(circuitPath(name));
-      zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
-      writeFileSync(file(`${name}.json`), JSON.stringify(await inputsOf(name)));
-      const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`${name}.${kind}`)]);
-      zkpOk("circuit", "add", name, ...files, "--wasm", file(`${name}_js/${name}.wasm`), "--inputs", file(`${name}.json`),
-        "--url", api);
-      const { json } = await call("GET", `/api/v1/circuits/${name}`);
+      compiled[name] = withKey(compileCircuit(name));
+      zkpOk(...adding(name, compiled[name]), "--inputs", saved(`${name}.json`, await inputsOf(name)));
+      const { json } = await gateway.send("GET", `/api/v1/circuits/${name}`);
       assert.equal(json.status, "available");
       assert.equal(json.setup, "development");
     });
@@ -86,16 +58,15 @@ async function prove() {
   for (const name of Object.keys(circuits)) {
     await test(`${name}: proved by the cluster, and snarkjs accepts it`, async () => {
       const inputs = await inputsOf(name);
-      const task = await ended(await submit(name, inputs));
-      assert.equal(task.status, "completed", JSON.stringify(task));
-      const key = await (await fetch(api + task.verification_key, { headers })).json();
+      const task = await gateway.completed(await submit(name, inputs));
+      const key = await gateway.get(task.verification_key);
       assert.ok(await snarkjs.groth16.verify(key, task.result.public_signals, task.result.proof));
       const theirs = await snarkjs.groth16.fullProve(inputs, file(`${name}_js/${name}.wasm`), file(`${name}.zkey`));
       assert.deepEqual(task.result.public_signals, theirs.publicSignals);
     });
     await test(`${name}: wrong inputs are the client's fault, and say so`, async () => {
       const { wrong, says } = circuits[name];
-      const { status, json } = await call("POST", "/api/v1/proof",
+      const { status, json } = await gateway.send("POST", "/api/v1/proof",
         { circuit_type: name, inputs: { ...(await inputsOf(name)), ...wrong } });
       if (status === 422) return assert.match(`${json.errors[0].pointer}: ${json.errors[0].detail}`, says);
       const task = await ended(json.task_id);
@@ -109,12 +80,10 @@ async function changeVersion() {
   await test("a new version takes over the name only when it is told to", async () => {
     const [first, second] = ["mimc@1", "mimc@2"];
     const inputs = await inputsOf("mimc");
-    zkpOk("groth16", "setup", file("mimc.r1cs"), file("mimc_2.zkey"));
-    zkpOk("circuit", "add", "mimc", "--r1cs", file("mimc.r1cs"), "--zkey", file("mimc_2.zkey"),
-      "--wasm", file("mimc_js/mimc.wasm"), "--inputs", file("mimc.json"), "--url", api);
+    zkpOk(...adding("mimc", withKey({ ...compiled.mimc, zkey: file("mimc_2.zkey") })), "--inputs", file("mimc.json"));
     const before = await ended(await submit("mimc", inputs));
     assert.equal(before.circuit, first);
-    const verify = async (name, task) => (await call("POST", "/api/v1/verify", {
+    const verify = async (name, task) => (await gateway.send("POST", "/api/v1/verify", {
       circuit_type: name, proof: task.result.proof, public_signals: task.result.public_signals,
     })).json;
     const { key_warnings: warnings, ...verdict } = await verify("mimc", before);
@@ -158,48 +127,49 @@ async function mix() {
   });
 }
 
-// A circuit whose key is large, and whose witness its client calculates.
+// A circuit of any size, whose witness NAME.wtns its client calculates.
+function makeChain(name, count, spare) {
+  const [r1cs, wasm, zkey] = ["r1cs", "wasm", "zkey"].map((kind) => file(`${name}.${kind}`));
+  writeChain(r1cs, file(`${name}.wtns`), count, spare);
+  writeChainProgram(wasm, count, spare);
+  return withKey({ r1cs, wasm, zkey });
+}
+
 async function large() {
-  writeChain(file("chain.r1cs"), file("chain.wtns"), constraintCount);
-  writeChainProgram(file("chain.wasm"), constraintCount);
-  zkpOk("groth16", "setup", file("chain.r1cs"), file("chain.zkey"));
-  const megabytes = Math.round(statSync(file("chain.zkey")).size / 1e6);
-  const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`chain.${kind}`)]);
+  const chain = makeChain("chain", constraintCount);
+  const megabytes = Math.round(statSync(chain.zkey).size / 1e6);
 
   await test(`a key of ${megabytes} MB registers, and the gateway holds less than 64 MiB more meanwhile`, async () => {
-    const gateway = pidOf("api-gateway");
-    writeFileSync(`/proc/${gateway}/clear_refs`, "5"); // forgets the peak
-    const before = memoryOf(gateway, "VmRSS");
+    const pid = pidOf("api-gateway");
+    writeFileSync(`/proc/${pid}/clear_refs`, "5"); // forgets the peak
+    const before = memoryOf(pid, "VmRSS");
     const begin = Date.now();
-    zkpOk("circuit", "add", "chain", ...files, "--wasm", file("chain.wasm"), "--url", api);
-    const grown = memoryOf(gateway, "VmHWM") - before;
+    zkpOk(...adding("chain", chain));
+    const grown = memoryOf(pid, "VmHWM") - before;
     console.log(`registered in ${((Date.now() - begin) / 1000).toFixed(1)} s; the gateway grew by ${grown.toFixed(1)} MiB`);
     assert.ok(grown < 64, `it grew by ${grown} MiB`);
   });
 
   await test("a worker killed in the middle of fetching a file goes on where it was", async () => {
     cluster("stop", "worker-2");
-    const { json } = await call("GET", "/api/v1/circuits/chain");
+    const { json } = await gateway.send("GET", "/api/v1/circuits/chain");
     // The kernel ends the process as soon as it makes a file longer than this.
     const have = 2 << 20;
     const limited = spawnSync("prlimit", ["--pid", pidOf("worker-1"), `--fsize=${have}`], { encoding: "utf8" });
     assert.equal(limited.status, 0, limited.stderr);
     const id = zkpJson("proof", "submit", "chain", "--witness", file("chain.wtns"), "--url", api).task_id;
-    await until(() => /^worker-1 +ended$/m.test(cluster("status")), "the worker has ended");
+    await eventually(() => /^worker-1 +ended$/m.test(cluster("status")));
     cluster("start", "worker-1");
-    const task = await ended(id);
-    assert.equal(task.status, "completed", JSON.stringify(task));
+    const task = await gateway.completed(id);
     // The task is the circuit's trial, so its first file is the .r1cs.
     assert.match(cluster("logs", "worker-1"), new RegExp(`Fetching ${json.circuit_digest} from byte ${have}`));
-    const key = await (await fetch(api + task.verification_key, { headers })).json();
+    const key = await gateway.get(task.verification_key);
     assert.ok(await snarkjs.groth16.verify(key, task.result.public_signals, task.result.proof));
     cluster("start", "worker-2");
   });
 
   await test("a witness that does not satisfy the circuit fails, and no worker is blamed", async () => {
-    const witness = readFileSync(file("chain.wtns"));
-    witness[witness.length - 32] ^= 1;
-    writeFileSync(file("broken.wtns"), witness);
+    writeFileSync(file("broken.wtns"), brokenWitness(file("chain.wtns")));
     const submitted = zkpJson("proof", "submit", "chain", "--witness", file("broken.wtns"), "--url", api);
     const task = await ended(submitted.task_id);
     assert.equal(task.error?.code, "unsatisfied", JSON.stringify(task));
@@ -209,20 +179,16 @@ async function large() {
 
 async function largeWitnesses() {
   const constraints = 1000;
-  writeChain(file("wide.r1cs"), file("wide.wtns"), constraints, witnessMib * 2 ** 15 - constraints);
-  writeChainProgram(file("wide.wasm"), constraints, witnessMib * 2 ** 15 - constraints);
-  zkpOk("groth16", "setup", file("wide.r1cs"), file("wide.zkey"));
-  const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`wide.${kind}`)]);
-  zkpOk("circuit", "add", "wide", ...files, "--wasm", file("wide.wasm"), "--url", api);
+  zkpOk(...adding("wide", makeChain("wide", constraints, witnessMib * 2 ** 15 - constraints)));
 
   await test(`${witnessCount} witnesses of ${witnessMib} MiB are proved, and an urgent task gets the next free slot`, async () => {
     const submitWide = async (key) => {
       let result;
-      await until(() => { // a database that is too busy asks to come again
+      await eventually(() => { // a database that is too busy asks to come again
         const options = ["--witness", file("wide.wtns"), "--idempotency-key", key, "--url", api, "--json"];
         result = zkp("proof", "submit", "wide", ...options);
         return result.status === 0 || !/^zkp: the database does not answer/m.test(result.stderr);
-      }, "a witness is accepted");
+      });
       assert.equal(result.status, 0, result.stderr);
       return JSON.parse(result.stdout).task_id;
     };
@@ -230,7 +196,7 @@ async function largeWitnesses() {
     const ids = [];
     for (let i = 0; i < witnessCount; i += 1) ids.push(await submitWide(`wide-${i}`));
     for (const worker of workers) cluster("start", worker);
-    await until(async () => (await call("GET", `/api/v1/proof/${ids[0]}`)).json.status !== "pending", "the first one starts");
+    await eventually(async () => (await gateway.send("GET", `/api/v1/proof/${ids[0]}`)).json.status !== "pending");
     const urgent = await submit("mimc", await inputsOf("mimc"), { priority: 9 });
     for (const id of [urgent, ...ids]) assert.equal((await ended(id)).status, "completed");
     // Since the first attempt that ended after the urgent task had come.
@@ -248,41 +214,27 @@ async function largeWitnesses() {
 }
 
 async function allWorkersServe() {
-  await until(async () => {
-    const { json } = await call("GET", "/api/v1/cluster");
+  await eventually(async () => {
+    const { json } = await gateway.send("GET", "/api/v1/cluster");
     return json.workers.filter((worker) => worker.state === "active").length === 2;
-  }, "two workers are active");
-  const task = await ended(await submit("mimc", await inputsOf("mimc")));
-  assert.equal(task.status, "completed", JSON.stringify(task));
+  });
+  await gateway.completed(await submit("mimc", await inputsOf("mimc")));
 }
 
 async function refuseWhatDoesNotWork() {
   await test("a witness program of another circuit is not registered", async () => {
-    const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`poseidon.${kind}`)]);
-    const added = zkp("circuit", "add", "mixed-up", ...files, "--wasm", file("mimc_js/mimc.wasm"), "--inputs", file("mimc.json"),
-      "--url", api);
-    assert.equal(added.status, 1, added.stdout);
-    assert.match(added.stderr, /the witness program has \d+ wires, the key has \d+/);
-    assert.equal((await call("GET", "/api/v1/circuits/mixed-up")).status, 404);
+    const command = [...adding("mixed-up", { ...compiled.poseidon, wasm: compiled.mimc.wasm }), "--inputs", file("mimc.json")];
+    assert.equal(zkpRefuses(/the witness program has \d+ wires, the key has \d+/, ...command), 1);
+    assert.equal((await gateway.send("GET", "/api/v1/circuits/mixed-up")).status, 404);
   });
   await test("a witness program of a circuit with as many wires gets the circuit rejected, and no worker is blamed", async () => {
-    for (const [name, y] of [["square", "x * x"], ["pronic", "x * (x + 1)"]]) {
-      writeFileSync(file(`${name}.circom`), `pragma circom 2.0.0;
-template Main() { signal input x; signal output y; y <== ${y}; }
-component main = Main();
-`);
-      compileCircuit(file(`${name}.circom`));
-    }
-    zkpOk("groth16", "setup", file("square.r1cs"), file("square.zkey"));
-    writeFileSync(file("x.json"), '{"x": "3"}');
-    const added = zkp("circuit", "add", "square", "--r1cs", file("square.r1cs"), "--zkey", file("square.zkey"),
-      "--wasm", file("pronic_js/pronic.wasm"), "--inputs", file("x.json"), "--url", api);
-    assert.equal(added.status, 1, added.stdout);
-    assert.match(added.stderr, /the proof does not verify/);
-    const { json } = await call("GET", "/api/v1/circuits/square");
+    const source = (y) => `pragma circom 2.0.0; template Main() { signal input x; signal output y; y <== ${y}; } component main = Main();`;
+    const files = { ...withKey(compileText("square", source("x * x"))), wasm: compileText("pronic", source("x * (x + 1)")).wasm };
+    assert.equal(zkpRefuses(/the proof does not verify/, ...adding("square", files), "--inputs", saved("x.json", { x: "3" })), 1);
+    const { json } = await gateway.send("GET", "/api/v1/circuits/square");
     assert.equal(json.status, "rejected");
     assert.equal(json.failed_task.status, "failed");
-    const { status } = await call("POST", "/api/v1/proof", { circuit_type: "square", inputs: { x: "3" } });
+    const { status } = await gateway.send("POST", "/api/v1/proof", { circuit_type: "square", inputs: { x: "3" } });
     assert.equal(status, 409);
     await allWorkersServe();
   });
@@ -290,7 +242,7 @@ component main = Main();
     restartWorkers({ ZKP_MEMORY_MIB: "40" });
     await allWorkersServe();
     const submitted = zkpJson("proof", "submit", "chain", "--witness", file("chain.wtns"), "--url", api);
-    const { json } = await call("GET", `/api/v1/proof/${submitted.task_id}?wait=2s`);
+    const { json } = await gateway.send("GET", `/api/v1/proof/${submitted.task_id}?wait=2s`);
     assert.match(json.waiting.message, /needs a worker with \d+ MiB of memory; the largest has 40 MiB/);
     restartWorkers({});
     const task = await ended(submitted.task_id);
@@ -322,15 +274,12 @@ async function refuseHarm() {
   restartWorkers({ ZKP_WITNESS_TIME_S: String(seconds) });
   for (const [name, { source, says }] of Object.entries(harmful)) {
     await test(`${name}: a program that means harm is a witness_error in time, and the workers live on`, async () => {
-      writeFileSync(file(`${name}.circom`), `pragma circom 2.0.0;
+      const files = compileText(name, `pragma circom 2.0.0;
 ${source}
 template Main() { signal input x; signal output y; y <-- f(x); y * x === x; }
 component main = Main();
 `);
-      compileCircuit(file(`${name}.circom`));
-      zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
-      const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`${name}.${kind}`)]);
-      zkpOk("circuit", "add", name, ...files, "--wasm", file(`${name}_js/${name}.wasm`), "--url", api);
+      zkpOk(...adding(name, withKey(files)));
       const pids = workers.map(pidOf);
       const begin = Date.now();
       const task = await ended(await submit(name, { x: "3" }));
@@ -348,15 +297,11 @@ component main = Main();
     const at = bytes.indexOf("exceptionHandler");
     assert.ok(at > 0);
     bytes.write("systemHandler000", at);
-    writeFileSync(file("import.wasm"), bytes);
-    const files = ["r1cs", "zkey"].flatMap((kind) => [`--${kind}`, file(`mimc.${kind}`)]);
-    const result = zkp("circuit", "add", "import", ...files, "--wasm", file("import.wasm"), "--url", api);
-    assert.equal(result.status, 1);
-    assert.match(result.stderr, /systemHandler000/);
+    assert.equal(zkpRefuses(/systemHandler000/, ...adding("import", { ...compiled.mimc, wasm: saved("import.wasm", bytes) })), 1);
   });
 }
 
-await inScratchFolder("circuits", async () => {
+await inScratchFolder(async () => {
   await register();
   await prove();
   await mix();

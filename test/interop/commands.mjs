@@ -2,13 +2,15 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { R, testdata } from "../harness/files.mjs";
 import { withDev } from "../harness/network.mjs";
-import { check, compileCircuit, file, here, zkpProgram } from "./tools.mjs";
+import { realSnarkjs, zkpProgram } from "../harness/programs.mjs";
+import { commandsOfSnarkjs } from "./counterparts.mjs";
+import { check, compileText, file } from "./tools.mjs";
 
-const snarkjsFolder = join(here, "node_modules/snarkjs");
-const testFile = (name) => fs.readFileSync(join(here, "../../test/data", name));
+const testFile = (name) => fs.readFileSync(testdata(name));
 const usualFiles = {
   "circuit.r1cs": testFile("product.r1cs"),
   "circuit.wasm": testFile("product.wasm"),
@@ -31,7 +33,7 @@ function run(line, more = {}) {
   const files = { ...usualFiles, ...more };
   for (const [name, content] of Object.entries(files)) fs.writeFileSync(join(cwd, name), content);
   const script = `zkp() { "$ZKP" "$@"; }; snarkjs() { "$NODE" "$SNARKJS/build/cli.cjs" "$@"; }; ${line}`;
-  const env = { ...process.env, ZKP: resolve(zkpProgram), NODE: process.execPath, SNARKJS: snarkjsFolder };
+  const env = { ...process.env, ZKP: zkpProgram, NODE: process.execPath, SNARKJS: realSnarkjs };
   const result = spawnSync("bash", ["-eo", "pipefail", "-c", script], { cwd, env, encoding: "utf8" });
   const written = fs
     .readdirSync(cwd)
@@ -49,14 +51,6 @@ function refuses(line, cause, files) {
   assert.notEqual(status, 0, line);
   assert.match(stderr, cause, `${line}: ${stderr}`);
   assert.deepEqual(written, {}, line);
-}
-
-// For each command of snarkjs, its name and its aliases.
-function namesInSnarkjs() {
-  const [table] = fs.readFileSync(join(snarkjsFolder, "cli.js"), "utf8").match(/^const commands = .*?^\];/ms);
-  return [...table.matchAll(/cmd: "(.*?)".*?alias: (\[.*?\])/gs)].map(([, usage, aliases]) =>
-    [usage, ...JSON.parse(aliases)].map((text) => text.split(/ [-<[]/)[0]),
-  );
 }
 
 // Commands, and what they need besides the defaults. Only the file `differs` has other bytes.
@@ -88,7 +82,7 @@ const shared = {
 };
 
 async function checkWords() {
-  const commands = namesInSnarkjs();
+  const commands = commandsOfSnarkjs();
   for (const [command, { words = "", differs, printsTheSame }] of Object.entries(shared)) {
     await check(`${command} and its aliases write the files that snarkjs writes`, () => {
       const names = commands.find(([name]) => name === command);
@@ -101,14 +95,6 @@ async function checkWords() {
       }
     });
   }
-  await check("zkp knows each command of snarkjs by all its names", () => {
-    assert.equal(commands.length, 42);
-    for (const names of commands) {
-      const usage = new RegExp(`^Usage: zkp ${names[0].replace("verify r1cs", "verify")} `, "m");
-      const { stdout } = succeeds(names.map((name) => `zkp ${name} a.file -h`).join(";"));
-      assert.equal(stdout.split(usage).length - 1, names.length, names[0]);
-    }
-  });
   await check("the first key of a ceremony is valid only with a warning", () => {
     const files = { "circuit_final.zkey": testFile("product_0000.zkey") };
     refuses("zkp zkey verify", /anyone can forge.*--allow-insecure-setup/, files);
@@ -192,13 +178,11 @@ async function checkRequests(url) {
   const source = `pragma circom 2.0.0;
     template T() { signal input public_inputs, private_inputs; signal output c <== public_inputs * private_inputs; }
     component main = T();`;
-  fs.writeFileSync(file("lists.circom"), source);
-  compileCircuit(file("lists.circom"));
-  const r = 21888242871839275222246405745257275088548364400416034343698204186575808495617n;
+  compileText("lists", source);
   const files = {
     r1cs: gzipSync(fs.readFileSync(file("lists.r1cs"))),
     wasm: gzipSync(fs.readFileSync(file("lists_js/lists.wasm"))),
-    input: Buffer.from(`\ufeff{"public_inputs": "${r + 2n}", "private_inputs": 3}`, "utf16le"),
+    input: Buffer.from(`\ufeff{"public_inputs": "${R + 2n}", "private_inputs": 3}`, "utf16le"),
   };
   const zkp = `ZKP_URL=${url} zkp`;
   await check("a network gets the plain files, and signals of any name", () => {

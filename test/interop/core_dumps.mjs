@@ -5,9 +5,10 @@ import { once } from "node:events";
 import { readFileSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { file, zkpProgram } from "./tools.mjs";
+import { testdata } from "../harness/files.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { file } from "./tools.mjs";
 import { witness } from "./unsafe_keys.mjs";
-import { testdata } from "./verdicts/files.mjs";
 
 // If a process forbids core dumps, its files in /proc belong to user 0 and group 0.
 // To see that difference as root, the test runs the program in another group.

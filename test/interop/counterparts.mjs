@@ -3,9 +3,11 @@ import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as snarkjs from "snarkjs";
-import { check, here, zkp } from "./tools.mjs";
+import { top } from "../harness/files.mjs";
+import { realSnarkjs } from "../harness/programs.mjs";
+import { check, zkp } from "./tools.mjs";
 
-const guide = () => readFileSync(join(here, "../../docs/guides/from-snarkjs.md"), "utf8");
+const guide = () => readFileSync(join(top, "docs/guides/from-snarkjs.md"), "utf8");
 
 /** The words in backticks of each row of the guide's tables, by column. @returns {string[][][]} */
 const rows = () =>
@@ -20,8 +22,8 @@ const rows = () =>
     );
 
 /** The name of each command of snarkjs, followed by its aliases. @returns {string[][]} */
-function commandsOfSnarkjs() {
-  const source = readFileSync(join(here, "node_modules/snarkjs/cli.js"), "utf8");
+export function commandsOfSnarkjs() {
+  const source = readFileSync(join(realSnarkjs, "cli.js"), "utf8");
   const table = source.slice(source.indexOf("const commands = ["), source.indexOf("clProcessor(commands)"));
   return Array.from(table.matchAll(/cmd: (".*"),[^}]*alias: (\[.*\])/g), ([, name, aliases]) =>
     [JSON.parse(name), ...JSON.parse(aliases)].map((line) => line.replace(/ [-<[].*/, "")),
@@ -45,7 +47,7 @@ export async function checkCounterparts() {
       const [, group, rest] = name.match(/(\S+) (.*)/);
       const listed = guide().match(new RegExp(`^\\| \`${group}\` \\|.* \`${rest}\` \\((.*?)\\)`, "m"))?.[1];
       assert.deepEqual(listed?.replaceAll("`", "").split(", ").sort(), aliases.sort(), `${name} in the guide`);
-      const [help, ...others] = [name, ...aliases].map((words) => zkp(...words.split(" "), "a.file", "--help"));
+      const [help, ...others] = [name, ...aliases].map((words, i) => zkp(...words.split(" "), "a.file", i ? "-h" : "--help"));
       assert.equal(help.status, 0, `${name}: ${help.stderr}`);
       assert.ok(help.stdout.includes(`zkp ${name.replace("verify r1cs", "verify")} `), `${name}: ${help.stdout}`);
       for (const other of others) assert.equal(other.stdout, help.stdout, `an alias of ${name}`);

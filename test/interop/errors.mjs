@@ -2,17 +2,18 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 
+import { brokenWitness, top } from "../harness/files.mjs";
 import { withDev } from "../harness/network.mjs";
-import { check, compileInto, file, here, zkpOk, zkpProgram } from "./tools.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { check, compileText, file, zkpOk } from "./tools.mjs";
 
-const top = join(here, "../..");
 const root = () => file("errors");
 
 function run(words) {
-  const { status, stdout, stderr } = spawnSync(resolve(zkpProgram), words, { cwd: root(), encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(zkpProgram, words, { cwd: root(), encoding: "utf8" });
   return { status, stdout, stderr };
 }
 
@@ -35,7 +36,7 @@ function makeFiles(folder) {
     "short.zkey": read("product.zkey").subarray(0, 900),
     "short.wasm": read("product.wasm").subarray(0, 900),
     "short.gz": gzipSync(read("product.ptau")).subarray(0, 900),
-    "wrong.wtns": changed("product.wtns", (bytes) => (bytes[bytes.length - 32] ^= 1)),
+    "wrong.wtns": brokenWitness(path("product.wtns")),
     "curve.r1cs": changed("product.r1cs", (bytes) => (bytes[bytes.indexOf("010000f093f5e143", "hex")] ^= 2)),
     "forged.zkey": changed("product.zkey", (bytes) => (bytes[bytes.lastIndexOf("last") + 5] ^= 1)),
   };
@@ -43,9 +44,7 @@ function makeFiles(folder) {
   // Both circuits have the same wires, so only a proof shows that a key belongs to the other one.
   for (const [name, lines] of Object.entries({ divides: "z <-- x \\ y; z * y === x;", adds: "z <== x * y + 1;" })) {
     const template = `template T() { signal input x, y; signal output z; ${lines} }`;
-    writeFileSync(path(`${name}.circom`), `pragma circom 2.0.0; ${template} component main = T();`);
-    compileInto(file("."), path(`${name}.circom`));
-    copyFileSync(file(`${name}_js/${name}.wasm`), path(`${name}.wasm`));
+    copyFileSync(compileText(name, `pragma circom 2.0.0; ${template} component main = T();`).wasm, path(`${name}.wasm`));
   }
   zkpOk("groth16", "setup", file("divides.r1cs"), path("divides.zkey"));
   zkpOk("groth16", "setup", path("weigh.r1cs"), path("weigh.zkey"));

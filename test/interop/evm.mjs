@@ -34,12 +34,8 @@ export function compile(source, settings = plain, { lenient = false } = {}) {
 export const wordsOf = (calldata) => calldata.match(/0x[0-9a-f]+/g).map(BigInt);
 
 // What a precompiled contract can be replaced with.
-export const failing = (input) => ({
-  returnValue: new Uint8Array(),
-  executionGasUsed: input.gasLimit,
-  exceptionError: { error: "out of gas" },
-});
-export const absent = () => ({ returnValue: new Uint8Array(), executionGasUsed: 0n });
+const failing = (input) => ({ returnValue: new Uint8Array(), executionGasUsed: input.gasLimit, exceptionError: { error: "out of gas" } });
+const absent = () => ({ returnValue: new Uint8Array(), executionGasUsed: 0n });
 
 // Deploys a result of compile() on a new chain. That refuses more than 24,576 bytes of code, unless `anySize` is set.
 // `precompiles` replaces precompiled contracts by their numbers. Returns call(words, functionName), which gives the
@@ -68,4 +64,14 @@ export async function deploy({ code, selectors }, { precompiles = {}, anySize = 
     assert.match(returned, /^0{63}[01]$/);
     return { valid: returned.endsWith("1"), gas: Number(execResult.executionGasUsed) };
   };
+}
+
+// A valid call must return false if a precompiled contract with one of these numbers fails, or is absent.
+export async function assertNeedsPrecompiles(contract, words, numbers) {
+  for (const number of numbers) {
+    for (const replacement of [failing, absent]) {
+      const call = await deploy(contract, { precompiles: { [number]: replacement } });
+      assert.equal((await call(words)).valid, false, `contract ${number} is ${replacement.name}`);
+    }
+  }
 }

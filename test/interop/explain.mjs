@@ -5,15 +5,16 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
+import { bytesOf, R, top, toWtns } from "../harness/files.mjs";
+import { compileInto, zkpProgram } from "../harness/programs.mjs";
 import { witnessOf } from "./like_snarkjs/places.mjs";
 import { mistakes } from "./mistakes.mjs";
-import { R } from "./spelled.mjs";
-import { check, circuitPath, compileInto, file, here, runChecks, zkp, zkpProgram } from "./tools.mjs";
+import { check, circuitPath, file, here, linkNamedSnarkjs, runChecks, saved, zkp } from "./tools.mjs";
 
 const LEVELS = ["O0", "O1", "O2"];
 
@@ -42,14 +43,7 @@ function withoutChecks(path, included = new Set()) {
     .replace(/include "(.*)";/g, (_, name) => withoutChecks(join(folderOf(name), name), included));
 }
 
-function writeInputs(inputs) {
-  writeFileSync(
-    file("input.json"),
-    JSON.stringify(inputs, (_, value) => (typeof value === "bigint" ? `${value}` : value)),
-  );
-  return file("input.json");
-}
-
+const writeInputs = (inputs) => saved("input.json", inputs);
 const debug = ({ wasm, sym }, inputs, ...more) => zkp("wtns", "debug", wasm, writeInputs(inputs), file("out.wtns"), sym, ...more);
 
 function reportOf({ status, stdout, stderr }) {
@@ -76,19 +70,7 @@ function wiresOf(sym, values) {
   return wires;
 }
 
-function writeWitness(wires) {
-  const number = (value, bytes) =>
-    Buffer.from(
-      BigInt(value)
-        .toString(16)
-        .padStart(2 * bytes, "0"),
-      "hex",
-    ).reverse();
-  const header = [number(1, 4), number(40, 8), number(32, 4), number(R, 32), number(wires.length, 4)];
-  const values = [number(2, 4), number(32 * wires.length, 8), ...wires.map((value) => number(value, 32))];
-  writeFileSync(file("wrong.wtns"), Buffer.concat([Buffer.from("wtns"), number(2, 4), number(2, 4), ...header, ...values]));
-  return file("wrong.wtns");
-}
+const writeWitness = (wires) => saved("wrong.wtns", toWtns(bytesOf(wires)));
 
 const evaluate = (row, wires) => Object.entries(row).reduce((sum, [wire, factor]) => (sum + BigInt(factor) * wires[wire]) % R, 0n);
 const holds = ([a, b, c], wires) => (evaluate(a, wires) * evaluate(b, wires)) % R === evaluate(c, wires);
@@ -277,11 +259,8 @@ async function checkFeatures() {
 
 // Compiles a circuit whose main template is called Main.
 function compileText(name, level, text) {
-  const source = file(`circuits/${name}.circom`);
-  writeFileSync(source, `pragma circom 2.1.0;\n${text}\ncomponent main = Main();\n`);
-  mkdirSync(file(`build/${level}`), { recursive: true });
-  compileInto(file(`build/${level}`), source, `--${level}`);
-  return { ...filesOf(name, level), source };
+  const source = saved(`circuits/${name}.circom`, `pragma circom 2.1.0;\n${text}\ncomponent main = Main();\n`);
+  return { ...compile(name, level, source), source };
 }
 
 const explainInputs = (files, inputs) => reportOf(debug(files, inputs, "--r1cs", files.r1cs, "--json")).explanation;
@@ -493,9 +472,8 @@ async function checkFiles(right) {
     assert.deepEqual([moved.source, moved.line], [null, 8]);
   });
   await check("under the name snarkjs, standard output has no explanation", () => {
-    symlinkSync(resolve(zkpProgram), file("snarkjs"));
     const args = ["wd", files.wasm, writeInputs(wrong), file("out.wtns"), files.sym];
-    const { status, stdout, stderr } = spawnSync(file("snarkjs"), args, { encoding: "utf8" });
+    const { status, stdout, stderr } = spawnSync(linkNamedSnarkjs(), args, { encoding: "utf8" });
     assert.equal(status, 1);
     assert.match(stdout, /^[^\n]*ERROR[^\n]*Assert Failed[^\n]*\n$/);
     assert.match(stderr, /fails in main\.step\[2\]/);
@@ -529,8 +507,8 @@ async function checkSecrets(right) {
     }
   });
 
-  process.env.ZKP_PROGRAM = resolve(zkpProgram);
-  const { wtns: client } = await import(pathToFileURL(join(here, "../../clients/js/dist/node.js")));
+  process.env.ZKP_PROGRAM = zkpProgram;
+  const { wtns: client } = await import(pathToFileURL(join(top, "clients/js/dist/node.js")));
   const logged = [];
   const logger = Object.fromEntries(["debug", "info", "warn", "error"].map((level) => [level, (line) => logged.push(line)]));
   const errorOf = (call) =>

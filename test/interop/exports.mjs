@@ -7,18 +7,19 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
-import { check, compileCircuit, file, here, zkp, zkpOk, zkpProgram } from "./tools.mjs";
-import { testdata } from "./verdicts/files.mjs";
+import { testdata } from "../harness/files.mjs";
+import { snarkjsCommand, zkpProgram } from "../harness/programs.mjs";
+import { check, compileText, file, zkp, zkpOk } from "./tools.mjs";
 
 /** @param {string} ours @param {string} theirs */
 const assertSame = (ours, theirs) => assert.ok(fs.readFileSync(file(ours)).equals(fs.readFileSync(file(theirs))), ours);
 
 /** @param {string[]} args */
 function runSnarkjs(...args) {
-  const program = join(here, "node_modules/snarkjs/build/cli.cjs");
+  const [node, program] = snarkjsCommand;
   // snarkjs exits without waiting for a full pipe, and so would lose the end of a long output.
   const output = fs.openSync(file("x-printed"), "w");
-  const result = spawnSync(process.execPath, [program, ...args], { encoding: "utf8", stdio: ["ignore", output, "pipe"] });
+  const result = spawnSync(node, [program, ...args], { encoding: "utf8", stdio: ["ignore", output, "pipe"] });
   fs.closeSync(output);
   const printed = fs.readFileSync(file("x-printed"), "utf8");
   assert.equal(result.status, 0, printed + result.stderr);
@@ -46,8 +47,7 @@ async function checkSetups() {
   });
   for (const [name, source] of Object.entries(smallCircuits)) {
     await check(`the smallest circuits have the key, the hash and the parameters of snarkjs: ${name}`, async () => {
-      fs.writeFileSync(file(`${name}.circom`), `pragma circom 2.0.0; ${source}`);
-      compileCircuit(file(`${name}.circom`));
+      compileText(name, `pragma circom 2.0.0; ${source}`);
       const inputs = [file(`${name}.r1cs`), testdata("product.ptau")];
       const output = zkpOk("groth16", "setup", ...inputs, file(`${name}.zkey`));
       assert.equal(hashIn("Circuit Hash:", output), hex(await snarkjs.zKey.newZKey(...inputs, file("x-theirs.zkey"))));

@@ -7,19 +7,21 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { delimiter, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
+import { top } from "../harness/files.mjs";
+import { ourTemplates, zkpProgram } from "../harness/programs.mjs";
 import { checkAudit } from "./audit.mjs";
 import { checkCoreDumps } from "./core_dumps.mjs";
 import { compile, deploy, wordsOf } from "./evm.mjs";
 import { withDev } from "../harness/network.mjs";
 import { checkKeptFiles } from "./kept_files.mjs";
-import { linkNamedSnarkjs } from "./output.mjs";
 import { checkRefusals } from "./refusals.mjs";
-import { check, file, here, readJson, runChecks, withInsecureSetup, zkp, zkpOk, zkpProgram } from "./tools.mjs";
+import { check, file, linkNamedSnarkjs, readJson, runChecks, saved, withInsecureSetup, zkp, zkpOk } from "./tools.mjs";
+import { contributeWeakly } from "./verdicts/weak_ceremonies.mjs";
 import { forgeGroth16, forgeOpening, makeUnsafeKeys, r1cs, wasm, witness } from "./unsafe_keys.mjs";
 
 // Without WebAssembly, the client needs the program to verify a ceremony. It still proves with the addon.
 process.env.PATH = resolve(dirname(zkpProgram)) + delimiter + process.env.PATH;
-const client = await import(pathToFileURL(join(here, "../../clients/js/dist/node.js")));
+const client = await import(pathToFileURL(join(top, "clients/js/dist/node.js")));
 const INPUTS = { x: 5, y: 7 };
 const INVENTED = ["123"];
 const DANGER = /anyone can forge/;
@@ -37,8 +39,6 @@ async function logged(call) {
   await call({ info() {}, debug() {}, warn: (line) => warnings.push(line), error: (line) => warnings.push(line) });
   return warnings.join("\n");
 }
-
-const templateOf = (system) => ({ [system]: readFileSync(join(here, `../../api/solidity/verifier_${system}.sol.ejs`), "utf8") });
 
 // Each has its title, the file that it sees, and what it says. They run in this order.
 const interfacesOf = ({ system, ptau }) => [
@@ -58,7 +58,7 @@ const interfacesOf = ({ system, ptau }) => [
     () => logged((logger) => client[system].verify(readJson("k.json"), readJson("public.json"), readJson("proof.json"), logger)),
   ],
   ["JS export", "zkey", () => logged((logger) => client.zKey.exportVerificationKey(zkey(), logger))],
-  ["JS contract", "zkey", () => client.zKey.exportSolidityVerifier(zkey(), templateOf(system), { warn() {} })],
+  ["JS contract", "zkey", () => client.zKey.exportSolidityVerifier(zkey(), ourTemplates(system), { warn() {} })],
   ...(system === "groth16" ? ofGroth16(ptau) : []),
 ];
 
@@ -160,15 +160,10 @@ async function checkLeaks(revealingPowers) {
 
 // It is as unsafe as a ceremony's first key, which some commands accept.
 async function checkCancelledContributions() {
-  const { Fr } = await snarkjs.curves.getCurveFromName("bn128");
-  const { fromRng } = Fr;
-  const [first, ptau] = [file("first.zkey"), file("honest.ptau")];
+  const curve = await snarkjs.curves.getCurveFromName("bn128");
+  const [first, ptau, secret] = [file("first.zkey"), file("honest.ptau"), curve.Fr.e(123456789123n)];
   zkpOk("groth16", "setup", r1cs, ptau, first);
-  const secrets = [Fr.e(123456789123n), Fr.inv(Fr.e(123456789123n))];
-  Fr.fromRng = () => secrets.shift();
-  await snarkjs.zKey.contribute(first, file("second.zkey"), "", "any");
-  await snarkjs.zKey.contribute(file("second.zkey"), zkey(), "", "any");
-  Fr.fromRng = fromRng;
+  await contributeWeakly(curve, saved("k.zkey", readFileSync(first)), [[secret], [curve.Fr.inv(secret)]]);
   for (const words of [
     ["zkv", r1cs],
     ["zkey", "verify", "init", first],

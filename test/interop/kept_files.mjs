@@ -3,8 +3,9 @@ import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
-import { check, file, zkp, zkpJson, zkpOk, zkpProgram } from "./tools.mjs";
-import { testdata } from "./verdicts/files.mjs";
+import { testdata } from "../harness/files.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { check, file, zkp, zkpJson, zkpOk } from "./tools.mjs";
 
 const [r1cs, powers, key, firstKey] = [".r1cs", ".ptau", ".zkey", "_0000.zkey"].map((end) => testdata(`product${end}`));
 let count = 0;

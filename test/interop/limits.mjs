@@ -4,10 +4,11 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { top } from "../harness/files.mjs";
 import { withDev } from "../harness/network.mjs";
-import { check, file, here, zkpOk, zkpProgram } from "./tools.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { check, file, zkpOk } from "./tools.mjs";
 
-const top = join(here, "../..");
 const page = readFileSync(join(top, "docs/guides/limits.md"), "utf8");
 const origin = "https://shop.example";
 

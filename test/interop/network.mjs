@@ -1,25 +1,12 @@
 // The network in one process: what it answers over HTTP, judged by snarkjs, circomlibjs and solc.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { buildPoseidon } from "circomlibjs";
 import * as snarkjs from "snarkjs";
-import { startDev } from "../harness/network.mjs";
+import { sha256 } from "../harness/files.mjs";
+import { Api, withDev } from "../harness/network.mjs";
 import { inputs as commitmentInputs } from "./ceremony.mjs";
 import { check, file, zkpJson, zkpOk } from "./tools.mjs";
 import { compileVerifier } from "./solidity.mjs";
-
-async function prove(url, body) {
-  const accepted = await fetch(`${url}/api/v1/proof`, {
-    method: "POST",
-    headers: { "Content-Type": "application/json" },
-    body: JSON.stringify(body),
-  });
-  assert.equal(accepted.status, 202, await accepted.clone().text());
-  const { task_id: id } = await accepted.json();
-  const task = await (await fetch(`${url}/api/v1/proof/${id}?wait=60s`)).json();
-  assert.equal(task.status, "completed", JSON.stringify(task));
-  return task;
-}
 
 async function judge(url, task) {
   const key = await (await fetch(url + task.verification_key)).json();
@@ -36,12 +23,11 @@ async function judge(url, task) {
 }
 
 async function merkleRoot(texts) {
-  const { createHash } = await import("node:crypto");
   const poseidon = await buildPoseidon();
   const element = (text) =>
     /^\d+$/.test(text)
       ? BigInt(text)
-      : BigInt("0x" + createHash("sha256").update(text).digest("hex").slice(0, 62));
+      : BigInt("0x" + sha256(text).slice(0, 62));
   let nodes = texts.map(element);
   while (nodes.length < 2 || (nodes.length & (nodes.length - 1)) !== 0) nodes.push(0n);
   while (nodes.length > 1) {
@@ -63,13 +49,9 @@ const requests = [
 const published = () => ["--wasm", file("circuit_js/circuit.wasm"), "--zkey", file("circuit.zkey")];
 
 async function refused(url, inputs) {
-  const answer = await fetch(`${url}/api/v1/proof`, {
-    method: "POST",
-    headers: { "Content-Type": "application/json" },
-    body: JSON.stringify({ circuit_type: "commitment", inputs }),
-  });
-  assert.equal(answer.status, 422, await answer.clone().text());
-  return (await answer.json()).errors.map(({ pointer, detail }) => `${pointer}: ${detail}`);
+  const { status, json } = await new Api(url).send("POST", "/api/v1/proof", { circuit_type: "commitment", inputs });
+  assert.equal(status, 422, JSON.stringify(json));
+  return json.errors.map(({ pointer, detail }) => `${pointer}: ${detail}`);
 }
 
 async function checkPublishedCircuit(url, { verificationKey }) {
@@ -80,7 +62,7 @@ async function checkPublishedCircuit(url, { verificationKey }) {
     assert.match(added.not_checked, /r1cs/);
     const { salt, ...others } = commitmentInputs;
     assert.deepEqual(await refused(url, others), ["/inputs: an input of 1 value is missing"]);
-    const task = await prove(url, { circuit_type: "commitment", inputs: commitmentInputs });
+    const task = await new Api(url).prove({ circuit_type: "commitment", inputs: commitmentInputs });
     await judge(url, task);
     assert.deepEqual(await (await fetch(url + task.verification_key)).json(), verificationKey);
   });
@@ -105,11 +87,10 @@ async function checkPublishedCircuit(url, { verificationKey }) {
 }
 
 export async function checkNetwork(ceremony) {
-  const { child, url } = await startDev(file("dev"));
-  try {
+  await withDev(file("dev"), async (url) => {
     await check("a Merkle tree proved over HTTP: snarkjs accepts it, circomlibjs finds its root", async () => {
       const leaves = { public_inputs: ["1", "2", "3"], private_inputs: ["secret1", "secret2"] };
-      const task = await prove(url, { circuit_type: "merkle_tree", ...leaves });
+      const task = await new Api(url).prove({ circuit_type: "merkle_tree", ...leaves });
       await judge(url, task);
       const root = await merkleRoot([...leaves.public_inputs, ...leaves.private_inputs]);
       assert.deepEqual(task.result.public_signals, [root, "1", "2", "3"]);
@@ -117,12 +98,8 @@ export async function checkNetwork(ceremony) {
     await checkPublishedCircuit(url, ceremony);
     for (const request of requests) {
       await check(`${request.circuit_type} proved over HTTP: snarkjs accepts it`, async () => {
-        await judge(url, await prove(url, request));
+        await judge(url, await new Api(url).prove(request));
       });
     }
-  } finally {
-    child.kill("SIGTERM");
-    const [code] = await once(child, "exit");
-    assert.equal(code, 0, `zkp dev ended with status ${code}`);
-  }
+  });
 }

@@ -6,8 +6,8 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { testdata } from "../harness/files.mjs";
 import { check, file, here, readJson, runChecks, zkp, zkpOk } from "./tools.mjs";
-import { testdata } from "./verdicts/files.mjs";
 
 const [r1cs, witness] = [testdata("product.r1cs"), testdata("product.wtns")];
 

@@ -1,12 +1,11 @@
 // The commands and the network take the files of arkworks, gnark and circom-witnesscalc, and snarkjs judges the results.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
-import { startDev } from "../harness/network.mjs";
-import { check, file, readJson, zkp, zkpOk } from "./tools.mjs";
-import { jsonIn, kindsOf, saved, testdata } from "./verdicts/files.mjs";
+import { jsonIn, testdata } from "../harness/files.mjs";
+import { withDev } from "../harness/network.mjs";
+import { check, file, kindsOf, readJson, saved, zkp, zkpOk, zkpRefuses } from "./tools.mjs";
 
 const KEYS = ["own.arkzkey", "circom.arkzkey", "product.arks.zkey"];
 const outputs = () => [file("other_proof.json"), file("other_public.json")];
@@ -22,18 +21,12 @@ async function assertAccepted(key, [proof, signals] = outputs()) {
   assert.ok(await snarkjs.groth16.verify(key, ["178"], jsonIn(proof)), "snarkjs refuses the proof");
 }
 
-function assertRefused(words, ...args) {
-  const { status, stderr } = zkp(...args);
-  assert.notEqual(status, 0);
-  assert.match(stderr, words);
-}
-
 async function checkProvingKeys(curve) {
   const data = (name) => testdata(name, curve);
   await check(`${curve}: the keys of arkworks prove, plainly and with each kind of cache`, async () => {
     assert.deepEqual(verificationKeyOf(data("arkworks/own.arkzkey")), verificationKeyOf(data("arkworks/own.vk")));
     assert.deepEqual(verificationKeyOf(data("arkworks/own.key")), verificationKeyOf(data("arkworks/own.vk")));
-    assertRefused(/for Groth16/, "plonk", "prove", data("arkworks/own.arkzkey"), data("product.wtns"), ...outputs());
+    zkpRefuses(/for Groth16/, "plonk", "prove", data("arkworks/own.arkzkey"), data("product.wtns"), ...outputs());
     assert.deepEqual(verificationKeyOf(data("arkworks/product.arks.zkey")), jsonIn(data("verification_key.json")));
     for (const name of KEYS) {
       const key = saved(`${curve}_${name}`, readFileSync(data(`arkworks/${name}`)));
@@ -46,7 +39,7 @@ async function checkProvingKeys(curve) {
     }
   });
   await check(`${curve}: snarkjs proves with a key that was imported from arkworks`, async () => {
-    assertRefused(/own\.key: .*lacks the circuit's matrices/, "zkey", "import", "arkworks", data("arkworks/own.key"), file("no.zkey"));
+    zkpRefuses(/own\.key: .*lacks the circuit's matrices/, "zkey", "import", "arkworks", data("arkworks/own.key"), file("no.zkey"));
     for (const name of ["own.key", ...KEYS]) {
       const zkey = file(`${curve}_${name}.zkey`);
       zkpOk("zkey", "import", "arkworks", data(`arkworks/${name}`), zkey, "--r1cs", data("product.r1cs"));
@@ -72,7 +65,7 @@ async function checkProofs(curve) {
     const [key, signals, proof] = sets[2].map((path) => readFileSync(path));
     const packed = [saved("key.gz", gzipSync(key)), saved("signals.hex", signals.toString("hex").replace(/.{60}/g, "$&\n"))];
     const cut = saved("cut.hex", proof.subarray(1).toString("hex"));
-    assertRefused(/cut\.hex: this hexadecimal text .* incomplete/, "groth16", "verify", ...sets[2].with(2, cut));
+    zkpRefuses(/cut\.hex: this hexadecimal text .* incomplete/, "groth16", "verify", ...sets[2].with(2, cut));
     for (const set of [...sets, [...packed, saved("proof.hex", `0x${proof.toString("hex")}\r\n`)]]) {
       zkpOk("groth16", "verify", ...set);
       assert.notEqual(zkp("groth16", "verify", ...set.with(1, saved("wrong.json", ["179"]))).status, 0);
@@ -83,11 +76,11 @@ async function checkProofs(curve) {
   });
   await check(`${curve}: commitments, secret values and files in the wrong order are named`, () => {
     const verify = (...set) => ["groth16", "verify", ...set];
-    assertRefused(/committed\.vk: .*commitments/, ...verify(...sets[2].with(0, data("gnark/committed.vk"))));
-    assertRefused(/committed\.proof: .*commitments/, ...verify(...sets[2].with(2, data("gnark/committed.proof"))));
-    assertRefused(/committed\.vk: .*commitments/, "audit", data("gnark/committed.vk"));
-    assertRefused(/product\.witness: .*secret values/, ...verify(...sets[2].with(1, data("gnark/product.witness"))));
-    assertRefused(/order of the files/, ...verify(...sets[0].toReversed()));
+    zkpRefuses(/committed\.vk: .*commitments/, ...verify(...sets[2].with(0, data("gnark/committed.vk"))));
+    zkpRefuses(/committed\.proof: .*commitments/, ...verify(...sets[2].with(2, data("gnark/committed.proof"))));
+    zkpRefuses(/committed\.vk: .*commitments/, "audit", data("gnark/committed.vk"));
+    zkpRefuses(/product\.witness: .*secret values/, ...verify(...sets[2].with(1, data("gnark/product.witness"))));
+    zkpRefuses(/order of the files/, ...verify(...sets[0].toReversed()));
   });
 }
 
@@ -99,7 +92,7 @@ async function checkGraphs(url) {
     zkpOk("groth16", "setup", testdata("graphs/bounded.r1cs"), file("bounded.zkey"));
     const prove = (x) => ["groth16", "fullprove", saved("x.json", { x }), testdata("graphs/bounded.wcd"), file("bounded.zkey")];
     zkpOk(...prove(3), ...outputs());
-    assertRefused(/the inputs do not satisfy the circuit/, ...prove(4), ...outputs());
+    zkpRefuses(/the inputs do not satisfy the circuit/, ...prove(4), ...outputs());
   });
   await check("a network proves with a graph and the keys of arkworks", async () => {
     for (const [i, name] of KEYS.entries()) {
@@ -110,7 +103,7 @@ async function checkGraphs(url) {
       await assertAccepted(verificationKeyOf(key), [file(`c${i}/proof.json`), file(`c${i}/public.json`)]);
     }
     zkpOk("circuit", "add", "bounded", "--url", url, "--wasm", testdata("graphs/bounded.wcd"), "--zkey", file("bounded.zkey"));
-    assertRefused(/the inputs do not satisfy/, "proof", "submit", "bounded", "--url", url, "--wait", "--inputs", saved("x.json", { x: 4 }));
+    zkpRefuses(/the inputs do not satisfy/, "proof", "submit", "bounded", "--url", url, "--wait", "--inputs", saved("x.json", { x: 4 }));
   });
 }
 
@@ -119,8 +112,5 @@ export async function checkOtherProvers() {
     await checkProvingKeys(curve);
     await checkProofs(curve);
   }
-  const { child, url } = await startDev(file("other_provers"));
-  await checkGraphs(url);
-  child.kill();
-  await once(child, "close");
+  await withDev(file("other_provers"), checkGraphs);
 }

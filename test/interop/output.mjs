@@ -2,16 +2,18 @@
 // stream. tutorial.mjs compares the commands of the tutorial, and this file the others and the failures.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { mock } from "node:test";
 import { pathToFileURL } from "node:url";
 import { format, stripVTControlCharacters } from "node:util";
-import { check, file, here, zkpProgram } from "./tools.mjs";
+import { brokenWitness, testdata } from "../harness/files.mjs";
+import { realSnarkjs, zkpProgram } from "../harness/programs.mjs";
+import { check, linkNamedSnarkjs } from "./tools.mjs";
 
 /** @typedef {{ status: number | null, stdout: string, stderr: string }} Outcome */
 
-const snarkjsScript = join(here, "node_modules/snarkjs/cli.js");
+const snarkjsScript = join(realSnarkjs, "cli.js");
 
 /** @param {string} line */
 const wordsOf = (line) => (line.match(/(?:[^\s"]|"[^"]*")+/g) ?? []).map((word) => word.replaceAll('"', ""));
@@ -19,12 +21,6 @@ const wordsOf = (line) => (line.match(/(?:[^\s"]|"[^"]*")+/g) ?? []).map((word) 
 /** @param {string} program @param {string} line @param {string} cwd @returns {Outcome} */
 export const runProgram = (program, line, cwd) =>
   spawnSync(program, wordsOf(line), { cwd, input: "typed words\n", encoding: "utf8", maxBuffer: 2 ** 30 });
-
-/** A link to zkp that has the name snarkjs. */
-export function linkNamedSnarkjs() {
-  if (!existsSync(file("snarkjs"))) symlinkSync(resolve(zkpProgram), file("snarkjs"));
-  return file("snarkjs");
-}
 
 let imports = 0;
 
@@ -135,7 +131,7 @@ function addFiles(folder) {
     lines.push(`${system} setup circuit.r1cs pot_final.ptau ${system}.zkey`, `zkev ${system}.zkey ${system}.json`);
     lines.push(`${system} prove ${system}.zkey witness.wtns ${system}_proof.json public.json`);
   }
-  for (const line of lines) assert.equal(runProgram(resolve(zkpProgram), line, folder).status, 0, line);
+  for (const line of lines) assert.equal(runProgram(zkpProgram, line, folder).status, 0, line);
   const signals = JSON.parse(readFileSync(join(folder, "public.json"), "utf8"));
   writeFileSync(join(folder, "other.json"), JSON.stringify(signals.map(() => "1")));
   writeFileSync(join(folder, "large.json"), JSON.stringify(signals.map(() => String(2n ** 254n))));
@@ -143,10 +139,8 @@ function addFiles(folder) {
   for (const name of ["proof.json", "plonk_proof.json", "fflonk_proof.json"]) {
     writeFileSync(join(folder, `off_curve_${name}`), readFileSync(join(folder, name), "utf8").replace(/"\d{60,}"/, '"5"'));
   }
-  cpSync(join(here, "../../test/data/product.zkey"), join(folder, "other.zkey"));
-  const witness = readFileSync(join(folder, "witness.wtns"));
-  witness[witness.length - 32] ^= 1;
-  writeFileSync(join(folder, "other.wtns"), witness);
+  cpSync(testdata("product.zkey"), join(folder, "other.zkey"));
+  writeFileSync(join(folder, "other.wtns"), brokenWitness(join(folder, "witness.wtns")));
 }
 
 /** @param {string} folder has the files of the tutorial */
@@ -175,7 +169,7 @@ export async function checkOtherOutput(folder) {
   });
   await check("a beacon's value may begin with 0x", () => {
     const [plain, prefixed] = ["5eed", "0x5eed"].map((value) =>
-      runProgram(resolve(zkpProgram), `zkey beacon circuit_0001.zkey new.zkey ${value} 10`, folder),
+      runProgram(zkpProgram, `zkey beacon circuit_0001.zkey new.zkey ${value} 10`, folder),
     );
     assert.match(plain.stdout, /Contribution Hash/);
     assert.equal(prefixed.stdout, plain.stdout);

@@ -4,14 +4,14 @@
 //
 // --large takes circuits of up to 2^12 gates, and some minutes.
 import { strict as assert } from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
+import { Q, R } from "../harness/files.mjs";
 import { circuits } from "./circuits.mjs";
 import { optimized, plain } from "./evm.mjs";
 import { fromFile, powersOfTau, proven, rounds, signals, sums } from "./shapes.mjs";
 import { assertGasAtMostSnarkjs, assertRejectsEachChange, deployVerifier, wordsOfCall } from "./solidity.mjs";
-import { Q, R } from "./spelled.mjs";
-import { check, file, readJson, runChecks, zkp, zkpOk } from "./tools.mjs";
+import { check, file, readJson, runChecks, saved, zkp, zkpOk } from "./tools.mjs";
 
 const isLarge = process.argv.includes("--large");
 const ofCircomlib = (name) => fromFile(name, circuits[name].inputs);
@@ -27,11 +27,7 @@ const evaluationsOf = (proof) => Object.entries(proof.evaluations ?? proof).filt
 const plusOne = (number, modulus) => String((BigInt(number) + 1n) % modulus);
 
 // The paths of the public signals and the proof, in the order of zkp's arguments.
-function written(publicSignals, proof) {
-  writeFileSync(file("plonk_public.json"), JSON.stringify(publicSignals));
-  writeFileSync(file("plonk_proof.json"), JSON.stringify(proof));
-  return [file("plonk_public.json"), file("plonk_proof.json")];
-}
+const written = (publicSignals, proof) => [saved("plonk_public.json", publicSignals), saved("plonk_proof.json", proof)];
 
 // Each is [what has changed, public signals, proof].
 function changesOf({ proof, signals: given }) {

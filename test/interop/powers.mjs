@@ -4,10 +4,12 @@ import { strict as assert } from "node:assert";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, copyFileSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, writeSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as snarkjs from "snarkjs";
-import { check, file, here, skip, zkp, zkpOk, zkpProgram, zkpWithKernels } from "./tools.mjs";
+import { sectionsOf } from "../harness/files.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { check, file, here, saved, skip, zkpOk, zkpRefuses, zkpWithKernels } from "./tools.mjs";
 
 const theirs = snarkjs.powersOfTau;
 const beaconValue = "0102030405060708090a0b0c0d0e0f";
@@ -24,9 +26,7 @@ const assertPrints = (output, title, hash) =>
 /** @type {(pattern: RegExp, ...args: string[]) => void} */
 function assertRefuses(pattern, ...args) {
   const before = readdirSync(at("."));
-  const result = zkp("powersoftau", ...args);
-  assert.notEqual(result.status, 0, args.join(" "));
-  assert.match(result.stderr, pattern);
+  zkpRefuses(pattern, "powersoftau", ...args);
   assert.deepEqual(readdirSync(at(".")), before);
 }
 
@@ -114,7 +114,7 @@ async function checkOtherOutputs() {
       ["ptec", "powersOfTau1_0000.ptau"],
       ["ptcc", "BN-128", "challenge"],
     ]) {
-      assert.equal(spawnSync(resolve(zkpProgram), args, { cwd: at(".") }).status, 0, args.join(" "));
+      assert.equal(spawnSync(zkpProgram, args, { cwd: at(".") }).status, 0, args.join(" "));
     }
     assert.ok(existsSync(at("challenge.response")));
   });
@@ -145,6 +145,7 @@ async function checkRefusals() {
     assertRefuses(/only the curves BN254/, "new", "bls12-377", "4", out);
     assertRefuses(/BLS12-381/, "challenge", "contribute", "bls12381", at("second"), out);
     assertRefuses(/1 to 28|1 - 28/, "new", "bn128", "29", out);
+    assertRefuses(/no contribution/, "verify", at("new.ptau"));
     assertRefuses(/was truncated/, "contribute", at("final_01.ptau"), out);
     assertRefuses(/has no points/, "prepare", "phase2", at("bare.ptau"), out);
     assertRefuses(/not prepared/, "truncate", at("full.ptau"));
@@ -152,6 +153,17 @@ async function checkRefusals() {
     assertRefuses(/that is a challenge of power/, "import", "response", at("full.ptau"), at("second"), out);
     assertRefuses(/got a powers of tau file/, "challenge", "contribute", "bn128", at("full.ptau"), at("refused"));
     assertRefuses(/also an input/, "import", "response", at("beacon.ptau"), at("response"), at("beacon.ptau"), "--nopoints");
+  });
+  await check("a swapped pair of points in any section is refused by both", async () => {
+    for (const section of [2, 3, 4, 5, 12, 13, 14, 15]) {
+      const [bytes, size] = [readFileSync(at("final.ptau")), section % 10 === 3 ? 128 : 64];
+      const pair = sectionsOf(bytes)
+        .get(section)
+        .subarray(-2 * size);
+      pair.set(Buffer.concat([pair.subarray(size), pair.subarray(0, size)]));
+      assert.equal(zkpRefuses(new RegExp(`section ${section} is not`), "powersoftau", "verify", saved("swapped.ptau", bytes)), 1);
+      assert.ok(!(await theirs.verify(file("swapped.ptau"))), `snarkjs accepts section ${section}`);
+    }
   });
 }
 

@@ -3,11 +3,26 @@ import { strict as assert } from "node:assert";
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
-import { check, circuitPath, compileCircuit, file, readJson, skip, zkp, zkpJson, zkpOk, zkpWithKernels } from "./tools.mjs";
+import { brokenWitness } from "../harness/files.mjs";
+import {
+  check,
+  circuitPath,
+  compileCircuit,
+  compileText,
+  file,
+  readJson,
+  saved,
+  skip,
+  withKey,
+  zkp,
+  zkpJson,
+  zkpOk,
+  zkpRefuses,
+  zkpWithKernels,
+} from "./tools.mjs";
 
 export async function checkPreparedKeys() {
-  compileCircuit(circuitPath("poseidon"), "--O1");
-  const [r1cs, wasm] = [file("poseidon.r1cs"), file("poseidon_js/poseidon.wasm")];
+  const { r1cs, wasm } = compileCircuit("poseidon", "--O1");
   const [zkey, cache, input, wtns] = ["a key.zkey", "a key.zkey.prepared", "prepared.json", "prepared.wtns"].map(file);
   const outputs = [file("prepared-proof.json"), file("prepared-public.json")];
   writeFileSync(input, JSON.stringify({ inputs: [1, 2, 3] }));
@@ -53,8 +68,7 @@ export async function checkPreparedKeys() {
   const right = readFileSync(cache);
 
   await check("a .r1cs that exceeds the memory is compared with the key, and the warning names a limit that is enough", () => {
-    compileCircuit(circuitPath("eddsa"), "--O1");
-    zkpOk("groth16", "setup", file("eddsa.r1cs"), file("large.zkey"));
+    withKey({ ...compileCircuit("eddsa", "--O1"), zkey: file("large.zkey") });
     const prepare = (key, mib, ...more) => zkp("zkey", "prepare", key, "--r1cs", file("eddsa.r1cs"), "--memory-mb", mib, ...more);
     const withProgram = (timing) => ["--wasm", file("eddsa_js/eddsa.wasm"), "--timing", timing];
     for (const options of [["--timing", "uniform"], withProgram("fastest"), withProgram("default")]) {
@@ -68,9 +82,7 @@ export async function checkPreparedKeys() {
   });
 
   await check("a wrong witness is refused with a cache, too", () => {
-    const changed = readFileSync(wtns);
-    changed[changed.length - 32] ^= 1;
-    writeFileSync(file("wrong.wtns"), changed);
+    writeFileSync(file("wrong.wtns"), brokenWitness(wtns));
     const result = zkp("groth16", "prove", zkey, file("wrong.wtns"), ...outputs);
     assert.match(result.stderr, /^zkp: the witness of .* does not satisfy the circuit of .*\n$/);
     assert.ok(!existsSync(outputs[0]));
@@ -106,15 +118,14 @@ export async function checkPreparedKeys() {
   });
 
   await check("a program is left out if circom has removed one of its inputs", () => {
-    compileCircuit(circuitPath("unused"), "--O1");
-    zkpOk("groth16", "setup", file("unused.r1cs"), file("unused.zkey"));
-    const result = zkp("zkey", "prepare", file("unused.zkey"), "--wasm", file("unused_js/unused.wasm"));
+    const unused = withKey(compileCircuit("unused", "--O1"));
+    const result = zkp("zkey", "prepare", unused.zkey, "--wasm", unused.wasm);
     assert.equal(result.status, 0);
     assert.match(result.stderr, /unused.wasm is not in the cache, and remains interpreted: not all of its inputs/);
   });
 
   await check("prepare names a file of another circuit, and overwrites none of its inputs", () => {
-    compileCircuit(circuitPath("comparators"));
+    compileCircuit("comparators");
     copyFileSync(zkey, file("copy.zkey"));
     for (const [options, message] of [
       [["--r1cs", file("comparators.r1cs")], /comparators.r1cs: the constraint system is of another circuit/],
@@ -122,9 +133,7 @@ export async function checkPreparedKeys() {
       [["--r1cs", wasm], /want a constraint system \(.r1cs\), got a witness program/],
       [["--output", file("copy.zkey")], /copy.zkey is a proving key/],
     ]) {
-      const result = zkp("zkey", "prepare", zkey, ...options);
-      assert.notEqual(result.status, 0);
-      assert.match(result.stderr, message);
+      zkpRefuses(message, "zkey", "prepare", zkey, ...options);
       assert.ok(!existsSync(cache));
     }
   });
@@ -133,16 +142,10 @@ export async function checkPreparedKeys() {
 }
 
 async function checkReferences({ otherWitness }) {
-  compileCircuit(circuitPath("padded"));
-  const [r1cs, wasm, zkey] = ["padded.r1cs", "padded_js/padded.wasm", "padded.zkey"].map(file);
+  const { r1cs, wasm, zkey } = withKey(compileCircuit("padded"));
   const cache = `${zkey}.prepared`;
-  zkpOk("groth16", "setup", r1cs, zkey);
   const key = await snarkjs.zKey.exportVerificationKey(zkey);
-  function batch(name, ...used) {
-    const items = Array.from({ length: 16 }, (_, i) => String(used[i] ?? 0));
-    writeFileSync(file(name), JSON.stringify({ items }));
-    return file(name);
-  }
+  const batch = (name, ...used) => saved(name, { items: Array.from({ length: 16 }, (_, i) => String(used[i] ?? 0)) });
   const full = (first) => Array.from({ length: 16 }, (_, i) => first + i);
   const [first, second] = [batch("first.json", 1), batch("second batch.json", 2, 3)];
   const [like, unlike] = [batch("like.json", 5n ** 100n), batch("unlike.json", ...full(20))];
@@ -193,8 +196,7 @@ async function checkReferences({ otherWitness }) {
 
   await check("prepare checks references with the .r1cs", () => {
     const source = readFileSync(circuitPath("padded"), "utf8");
-    writeFileSync(file("stale.circom"), source.replace("3 ** 100", "3 ** 101"));
-    compileCircuit(file("stale.circom"));
+    compileText("stale", source.replace("3 ** 100", "3 ** 101"));
     const [stale, itsWitness] = ["stale_js/stale.wasm", "stale.wtns"].map(file);
     const command = ["zkey", "prepare", zkey, "--r1cs", r1cs, "--json"];
     const { error } = JSON.parse(zkp(...command, "--wasm", stale, ...named(first)).stdout);

@@ -2,25 +2,23 @@
 // witness is in no operator's memory, files, logs or messages.
 import { strict as assert } from "node:assert";
 import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { createRequire } from "node:module";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import * as snarkjs from "snarkjs";
 import { provePrivately } from "../../clients/js/dist/node.js";
+import { sha256 } from "../harness/files.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
 import { hasBrowser, withWebsite } from "./browser.mjs";
-import { scriptsForPages } from "./like_snarkjs/places.mjs";
-import { startDev } from "../harness/network.mjs";
-import { proveInPage, startOperators, toJson, writeConfiguration } from "./operators.mjs";
-import { check, circuitPath, compileCircuit, file, here, readJson, skip, zkp, zkpOk, zkpProgram } from "./tools.mjs";
+import { eventually, startDev } from "../harness/network.mjs";
+import { configureOperators, proveInPage, withOperators } from "./operators.mjs";
+import { check, circuitPath, compileText, file, here, readJson, saved, skip, withKey, zkp, zkpOk } from "./tools.mjs";
 
 const findSecret = join(here, "../e2e/find_secret.py");
-const packages = dirname(createRequire(import.meta.url).resolve("circomlib/package.json"));
 
 // A number below 2^250 that is found nowhere by chance.
-const marker = () => BigInt(`0x${createHash("sha256").update(String(Math.random())).digest("hex")}`) >> 6n;
+const marker = () => BigInt(`0x${sha256(String(Math.random()))}`) >> 6n;
 
 const argumentsOf = (name) => {
   const [inputs, operators] = ["input", "operators"].map((part) => file(`${name}_${part}.json`));
@@ -33,7 +31,7 @@ async function submitWhile(name, { url }, disturb) {
   const before = await newest();
   const client = spawn(zkpProgram, argumentsOf(name));
   const ended = once(client, "exit");
-  while ((await newest()) === before) await wait(5);
+  await eventually(async () => (await newest()) !== before);
   await disturb();
   return (await ended)[0];
 }
@@ -87,30 +85,23 @@ async function checkFaults(operators) {
     assert.equal(status, 0);
     assert.ok(await snarkjsAccepts("squares"));
   });
-  const stop = async () => {
-    carl.child.kill("SIGKILL");
-    await once(carl.child, "exit");
-  };
   await check("private proving: an operator that restarts continues with its share", async () => {
     const status = await submitWhile("squares", carl, async () => {
-      await stop();
+      await carl.stop("SIGKILL");
       Object.assign(carl, await startDev(file(carl.name), { listen: new URL(carl.url).host }));
     });
     assert.equal(status, 0);
     assert.ok(await snarkjsAccepts("squares"));
   });
   await check("private proving: without an operator there is no proof, and the error names him", async () => {
-    await stop();
+    await carl.stop("SIGKILL");
     const { status, stderr } = zkp(...argumentsOf("squares"));
     assert.equal(status, 1);
     assert.match(stderr, /operator carl: no response/);
   });
 }
 
-export async function checkPrivateProving() {
-  const files = scriptsForPages();
-  await withWebsite(files, ["none"], (_, visit, origin) => checkOperators(files, { visit, origin }));
-}
+export const checkPrivateProving = () => withWebsite((site) => withOperators(site.origin, (operators) => checkOperators(operators, site)));
 
 // Returns tcpdump's process, or nothing without the right to record.
 async function recordTraffic() {
@@ -120,21 +111,13 @@ async function recordTraffic() {
   return recorder;
 }
 
-async function checkOperators(files, page) {
-  const operators = await startOperators(page.origin);
+async function checkOperators(operators, site) {
   const recorder = await recordTraffic();
   try {
     for (const [name, { source, input, secret }] of Object.entries(circuits)) {
-      writeFileSync(file(`${name}.circom`), source());
-      compileCircuit(
-        file(`${name}.circom`),
-        "-l",
-        join(packages, "circuits"),
-        "-l",
-        join(packages, "../@zk-kit/binary-merkle-root.circom/src"),
-      );
       const inputs = input();
-      writeConfiguration(operators, name, inputs);
+      saved(`${name}_input.json`, inputs);
+      configureOperators(operators, name, withKey(compileText(name, source())));
       await check(`private proving: ${name}: snarkjs accepts the proof of three operators`, async () => {
         const { status, stderr } = zkp(...argumentsOf(name));
         assert.equal(status, 0, stderr);
@@ -150,7 +133,7 @@ async function checkOperators(files, page) {
       if (hasBrowser()) {
         await check(`private proving: ${name}: and one that a page has asked them for`, async () => {
           // Its own inputs, because the website sends them to the page without encryption.
-          await accepts(await proveInPage(name, input(), operators, files, page));
+          await accepts(await proveInPage(name, input(), operators, site));
         });
       } else {
         skip("private proving in a browser: there is no chromium");
@@ -164,9 +147,8 @@ async function checkOperators(files, page) {
         async () => {
           // The secret of an ordinary task is found, and everything that was sent before it is recorded.
           const ordinary = input();
-          writeFileSync(file("ordinary.json"), toJson(ordinary));
-          zkpOk("proof", "submit", name, "--inputs", file("ordinary.json"), "--wait", "--url", operators[0].url);
-          while (!placesOf(ordinary[secret], operators).includes("traffic")) await wait(100);
+          zkpOk("proof", "submit", name, "--inputs", saved("ordinary.json", ordinary), "--wait", "--url", operators[0].url);
+          await eventually(() => placesOf(ordinary[secret], operators).includes("traffic"), 100);
           assert.equal(placesOf(inputs[secret], operators), "");
         },
       );
@@ -174,7 +156,5 @@ async function checkOperators(files, page) {
     await checkFaults(operators);
   } finally {
     recorder?.kill();
-    // The next checks use their folders, which are locked until they have ended.
-    await Promise.all(operators.map(({ child }) => child.kill() && once(child, "exit")));
   }
 }

@@ -1,6 +1,6 @@
 // Stands between a client and a gateway, notes the requests, and breaks some of them.
-import { once } from "node:events";
-import { createServer, request as forward } from "node:http";
+import { request as forward } from "node:http";
+import { serveHttp } from "../harness/network.mjs";
 
 // `fault` gets "METHOD PATH" of each request, with ID for ids, and returns how it is treated:
 //   "cut"      the connection breaks after the first bytes of the body
@@ -8,7 +8,7 @@ import { createServer, request as forward } from "node:http";
 //   "hold"     it is never answered
 export async function startProxy(url) {
   const proxy = { requests: [], fault: () => {} };
-  const server = createServer((request, response) => {
+  const server = await serveHttp((request, response) => {
     const line = `${request.method} ${request.url.replace("/api/v1/", "").replace(/[0-9a-f-]{32,36}/, "ID")}`;
     proxy.requests.push(line);
     proxy.lastUpload = /.*\/uploads\/[^/]+/.exec(request.url)?.[0] ?? proxy.lastUpload;
@@ -23,9 +23,7 @@ export async function startProxy(url) {
     if (fault === "cut") request.once("data", (bytes) => sent.write(bytes, () => response.destroy()));
     else request.pipe(sent);
   });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  return Object.assign(proxy, {
-    url: `http://127.0.0.1:${server.address().port}`,
+  return Object.assign(proxy, server, {
     // Forgets the requests. Each of these faults then happens once.
     plan(faults = {}) {
       proxy.requests = [];
@@ -37,9 +35,5 @@ export async function startProxy(url) {
     },
     // The numbers of the parts that were sent.
     parts: () => proxy.requests.flatMap((line) => /^PUT .*parts\/(\d+)/.exec(line)?.slice(1) ?? []).map(Number),
-    stop() {
-      server.closeAllConnections();
-      server.close();
-    },
   });
 }

@@ -2,15 +2,12 @@
 // node signs.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { createHash, createPrivateKey, sign, verify, X509Certificate } from "node:crypto";
-import { once } from "node:events";
+import { createPrivateKey, sign, verify, X509Certificate } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
-import { startDev } from "../harness/network.mjs";
-import { check, circuitPath, compileCircuit, file, readJson, zkp, zkpJson, zkpOk } from "./tools.mjs";
-
-const names = ["ada", "bob", "eve"];
-const sha256 = (bytes) => `sha256:${createHash("sha256").update(bytes).digest("hex")}`;
+import { digestOf } from "../harness/files.mjs";
+import { configureOperators, withOperators } from "./operators.mjs";
+import { check, compileCircuit, file, readJson, saved, withKey, zkpJson, zkpOk, zkpRefuses } from "./tools.mjs";
 
 // The payload of a JWS whose certificate openssl accepts for this CA.
 function read(receipt, ca) {
@@ -33,13 +30,10 @@ function signLike(receipt, payload, keyFile) {
   return `${text}.${sign(null, text, createPrivateKey(readFileSync(keyFile))).toString("base64url")}`;
 }
 
-function fails(pattern, ...args) {
-  const { status, stderr } = zkp(...args);
-  assert.equal(status, 1);
-  assert.match(stderr, pattern);
-}
+const fails = (cause, ...args) => assert.equal(zkpRefuses(cause, ...args), 1);
 
-async function checkProof({ url, data }) {
+async function checkProof({ url, name }) {
+  const data = file(name);
   await check("a worker's receipt: node and openssl accept it, and zkp accepts it for its proof only", () => {
     zkpOk("proof", "submit", "test", "--public", "3", "--output", file("signed"), "--url", url);
     const receipt = readFileSync(file("signed/receipt.jws"), "utf8");
@@ -57,52 +51,40 @@ async function checkProof({ url, data }) {
     const files = ["--proof", file("signed/proof.json"), "--public", file("signed/public.json")];
     assert.match(zkpOk(...given, `${data}/ca.crt`, ...files), /signed by the worker worker-1\n *task +\S+, attempt 1\n/);
     fails(/the receipt is not for this file/, ...given, `${data}/ca.crt`, "--proof", file("signed/public.json"));
-    fails(/not signed by the CA/, ...given, file("bob/ca.crt"));
+    fails(/not signed by the CA/, ...given, file("blaise/ca.crt"));
   });
 }
 
-async function checkPrivately(networks) {
-  compileCircuit(circuitPath("squares"));
-  zkpOk("groth16", "setup", file("squares.r1cs"), file("squares.zkey"));
-  zkpOk("zkey", "export", "verificationkey", file("squares.zkey"), file("squares.json"));
-  const operators = networks.map(({ name, url, data }) => {
-    const files = ["--wasm", file("squares_js/squares.wasm"), "--zkey", file("squares.zkey")];
-    zkpOk("circuit", "add", "squares", ...files, "--url", url);
-    return JSON.parse(zkpOk("operator", "--data-dir", data, "--name", name, "--url", url));
-  });
-  const circuit = {
-    wasm: "squares_js/squares.wasm",
-    r1cs: "squares.r1cs",
-    zkey: sha256(readFileSync(file("squares.zkey"))),
-    verification_key: "squares.json",
-  };
-  writeFileSync(file("operators.json"), JSON.stringify({ operators, circuits: { squares: circuit } }));
-  writeFileSync(file("inputs.json"), JSON.stringify({ a: "3", b: "4" }));
+async function checkPrivately(operators) {
+  const names = operators.map(({ name }) => name);
+  const circuit = withKey(compileCircuit("squares"));
+  const configuration = configureOperators(operators, "squares", circuit);
+  saved("inputs.json", { a: "3", b: "4" });
 
   await check("three networks prove together: snarkjs accepts the proof, and node the three receipts", async () => {
-    const options = ["--inputs", file("inputs.json"), "--private", file("operators.json")];
+    const options = ["--inputs", file("inputs.json"), "--private", configuration];
     zkpOk("proof", "submit", "squares", ...options, "--output", file("private"));
     const [key, signals, proof] = ["verification_key", "public", "proof"].map((name) => readJson(`private/${name}.json`));
     assert.ok(await snarkjs.groth16.verify(key, signals, proof));
     const receipts = names.map((name) => readFileSync(file(`private/receipt_${name}.jws`), "utf8"));
     receipts.forEach((receipt, i) => {
-      const { key: zkey, share, answer } = read(receipt, `${networks[i].data}/ca.crt`);
-      assert.equal(zkey, circuit.zkey);
+      const { key: zkey, share, answer } = read(receipt, file(`${names[i]}/ca.crt`));
+      assert.equal(zkey, digestOf(readFileSync(circuit.zkey)));
       assert.match(share, /^sha256:[0-9a-f]{64}$/);
       assert.equal(Buffer.from(answer, "base64").length, 256);
     });
     assert.equal(new Set(receipts.map((receipt) => receipt.split(".")[1].length)).size, 1);
   });
   await check("canaries: honest operators pass, and a wrong answer that a worker has signed is evidence", async () => {
-    const report = zkpOk("operator", "check", file("operators.json"), "squares", "--zkey", file("squares.zkey"));
+    const report = zkpOk("operator", "check", configuration, "squares", "--zkey", file("squares.zkey"));
     assert.equal(report, names.map((name) => `${name}: right answer, with a valid receipt\n`).join(""));
 
     // What a dishonest operator would sign.
-    const { data } = networks[0];
+    const data = file("ada");
     const receipt = readFileSync(file("private/receipt_ada.jws"), "utf8");
     const share = Buffer.alloc(32 * (await snarkjs.r1cs.info(file("squares.r1cs"))).nVars);
     writeFileSync(file("share.bin"), share);
-    const lie = { ...read(receipt, `${data}/ca.crt`), share: sha256(share) };
+    const lie = { ...read(receipt, `${data}/ca.crt`), share: digestOf(share) };
     writeFileSync(file("lie.jws"), signLike(receipt, lie, `${data}/receipt.key`));
     const given = ["receipt", "verify", file("lie.jws"), "--ca", `${data}/ca.crt`, "--zkey", file("squares.zkey")];
     fails(/the worker worker-1 has signed a wrong answer to this share/, ...given, "--share", file("share.bin"));
@@ -110,16 +92,8 @@ async function checkPrivately(networks) {
   });
 }
 
-export async function checkReceipts() {
-  const networks = [];
-  try {
-    for (const name of names) networks.push({ name, data: file(name), ...(await startDev(file(name))) });
-    await checkProof(networks[0]);
-    await checkPrivately(networks);
-  } finally {
-    for (const { child } of networks) {
-      child.kill();
-      await once(child, "exit");
-    }
-  }
-}
+export const checkReceipts = () =>
+  withOperators("http://localhost", async (operators) => {
+    await checkProof(operators[0]);
+    await checkPrivately(operators);
+  });

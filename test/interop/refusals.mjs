@@ -1,9 +1,10 @@
 // What the commands refuse by default: verdicts and verifiers for unsafe keys, and with --strict, other spellings of signals.
 import { strict as assert } from "node:assert";
-import { existsSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import * as snarkjs from "snarkjs";
-import { check, compileCircuit, file, readJson, withInsecureSetup, zkp, zkpOk } from "./tools.mjs";
-import { kindsOf, reportOf, saved, testdata } from "./verdicts/files.mjs";
+import { testdata } from "../harness/files.mjs";
+import { check, compileText, file, kindsOf, readJson, reportOf, saved, withInsecureSetup, zkp, zkpOk } from "./tools.mjs";
+import { contributeWeakly } from "./verdicts/weak_ceremonies.mjs";
 
 const [r1cs, wtns, powers, safe, first] = [".r1cs", ".wtns", ".ptau", ".zkey", "_0000.zkey"].map((end) => testdata(`product${end}`));
 
@@ -75,10 +76,8 @@ export async function checkRefusals() {
   });
 
   await check("a setup searches the powers as far as their verification does", async () => {
-    const { Fr } = await snarkjs.curves.getCurveFromName("bn128");
-    const [{ fromRng }, secrets, weak] = [Fr, [1000, 1001, 1003], file("guessed.ptau")];
-    Fr.fromRng = () => Fr.e(secrets.shift());
-    await snarkjs.powersOfTau.contribute(file("none.ptau"), weak, "", "any").finally(() => (Fr.fromRng = fromRng));
+    const [curve, weak] = [await snarkjs.curves.getCurveFromName("bn128"), saved("guessed.ptau", readFileSync(file("none.ptau")))];
+    await contributeWeakly(curve, weak, [[1000, 1001, 1003].map((secret) => curve.Fr.e(secret))]);
     zkpOk("powersoftau", "beacon", weak, weak, "5eed", "10");
     zkpOk("powersoftau", "prepare", "phase2", weak, weak);
     for (const system of ["groth16", "plonk", "fflonk"]) {
@@ -99,7 +98,7 @@ export async function checkRefusals() {
 
   await check("each setup names a free output, and a failed assertion names the debugger", () => {
     const source = "pragma circom 2.0.0; template T() { signal input a; signal output b; a * a === a; b <-- a; } component main = T();";
-    compileCircuit(saved("loose.circom", source));
+    compileText("loose", source);
     for (const [system, ...ptau] of [["groth16"], ["groth16", powers], ["plonk", file("none.ptau")]]) {
       assert.match(zkp(system, "setup", file("loose.r1cs"), ...ptau, zkey).stderr, /no constraint uses these outputs.*: 1\./);
       assert.doesNotMatch(zkp(system, "setup", r1cs, ...ptau, file("sound.zkey")).stderr, /no constraint/);

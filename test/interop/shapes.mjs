@@ -1,7 +1,7 @@
 // Circuits for the tests of all proof systems, and what zkp makes of them: keys, proofs, contracts and calldata.
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { R } from "./spelled.mjs";
-import { circuitPath, compileCircuit, file, readJson, zkpOk } from "./tools.mjs";
+import { existsSync, readFileSync } from "node:fs";
+import { R } from "../harness/files.mjs";
+import { circuitPath, compileText, file, readJson, saved, zkpOk } from "./tools.mjs";
 
 // Different numbers, from 0 to the largest.
 const numbers = (count) => Array.from({ length: count }, (_, i) => String((R - BigInt(i) ** 31n) % R));
@@ -30,10 +30,8 @@ export function powersOfTau(power, curve = "bn128") {
 function compiled({ name, source, inputs, prime = "bn128" }) {
   const path = (suffix) => file(`shape_${name}${suffix}`);
   if (!existsSync(path(".wtns"))) {
-    writeFileSync(path(".circom"), source);
-    writeFileSync(path(".json"), JSON.stringify(inputs));
-    compileCircuit(path(".circom"), "--prime", prime);
-    zkpOk("wtns", "calculate", path(`_js/shape_${name}.wasm`), path(".json"), path(".wtns"));
+    const { wasm } = compileText(`shape_${name}`, source, "--prime", prime);
+    zkpOk("wtns", "calculate", wasm, saved(`shape_${name}.json`, inputs), path(".wtns"));
   }
   return { r1cs: path(".r1cs"), wtns: path(".wtns"), wasm: path(`_js/shape_${name}.wasm`), inputs: path(".json") };
 }

@@ -4,15 +4,15 @@
 //
 // --all compares the gas for more signals and settings of the compiler, and takes some minutes.
 import { strict as assert } from "node:assert";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ejs from "ejs";
 import * as snarkjs from "snarkjs";
-import { absent, compile, deploy, failing, optimized, plain, viaIR, wordsOf } from "./evm.mjs";
+import { Q, R } from "../harness/files.mjs";
+import { ourTemplates, theirTemplates } from "../harness/programs.mjs";
+import { replaced } from "./bls12_381/curve.mjs";
+import { assertNeedsPrecompiles, compile, deploy, optimized, plain, viaIR, wordsOf } from "./evm.mjs";
 import { powersOfTau, proven, signals } from "./shapes.mjs";
-import { Q, R } from "./spelled.mjs";
-import { check, here, runChecks } from "./tools.mjs";
+import { check, runChecks } from "./tools.mjs";
 
 // The words of a proof are coordinates, then scalars. `points` says where those of G1 begin.
 const systems = {
@@ -39,8 +39,7 @@ const everySetting = [plain, optimized, ...viaIR(plain), ...viaIR(optimized)];
 const quick = { counts: [1], settings: [plain, optimized], inherited: [plain, ...viaIR(plain)], sizes: [plain] };
 const all = { counts: [1, 2, 30], settings: everySetting, inherited: everySetting, sizes: everySetting };
 
-const templateIn = (folder, protocol) => readFileSync(join(here, folder, `verifier_${protocol}.sol.ejs`), "utf8");
-const renderedByEjs = (key) => ejs.render(templateIn("../../api/solidity", key.protocol), key);
+const renderedByEjs = (key) => ejs.render(ourTemplates(key.protocol)[key.protocol], key);
 
 // Without public signals, FFLONK's contract takes one that is 0, and the others take none.
 const signalWords = (protocol, count) => (protocol === "fflonk" ? Math.max(count, 1) : count);
@@ -63,8 +62,6 @@ export function compileVerifier(source, publicCount, protocol = "groth16", setti
 // Of a result of proven().
 export const deployVerifier = (statement, settings) =>
   deploy(compileVerifier(statement.contract, statement.signals.length, statement.protocol, settings));
-
-const replaced = (words, at, ...others) => [...words.slice(0, at), ...others, ...words.slice(at + others.length)];
 
 export async function assertRejectsEachChange(statement, call) {
   const { coordinates, points } = systems[statement.protocol];
@@ -115,8 +112,7 @@ export async function assertGasAtMostSnarkjs(statement, settings, call) {
   const line = `gas of ${statement.title}, ${how}: ${ours.gas}`;
   if (signalWords(protocol, statement.signals.length) === 0) return console.log(`${line}; snarkjs has no such contract`);
 
-  const templates = { [protocol]: templateIn("node_modules/snarkjs/templates", protocol) };
-  const source = await snarkjs.zKey.exportSolidityVerifier(paths.zkey, templates);
+  const source = await snarkjs.zKey.exportSolidityVerifier(paths.zkey, theirTemplates(protocol));
   assertConstantsOfSnarkjs(statement.contract, source);
   const theirCall = await deploy(compile(source, settings, { lenient: true }), { anySize: true });
   const theirs = await theirCall(words);
@@ -165,15 +161,9 @@ async function checkSurroundings(statement, allSettings) {
       assert.equal((await call(withLastChanged(words), "refuses")).valid, true);
     }
   });
-  await check(`${title}: the result is false if a precompiled contract fails or is absent`, async () => {
-    const contract = compile(statement.contract);
-    for (const number of systems[protocol].precompiles) {
-      for (const replacement of [failing, absent]) {
-        const call = await deploy(contract, { precompiles: { [number]: replacement } });
-        assert.equal((await call(words)).valid, false, `contract ${number} is ${replacement.name}`);
-      }
-    }
-  });
+  await check(`${title}: the result is false if a precompiled contract fails or is absent`, () =>
+    assertNeedsPrecompiles(compile(statement.contract), words, systems[protocol].precompiles),
+  );
 }
 
 // PLONK has infinity in the key if no gate has a constant. Groth16's proof stays valid if a signal of 0 loses its point.

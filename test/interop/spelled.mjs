@@ -2,10 +2,9 @@
 import { createHash } from "node:crypto";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
-import { circuitPath, compileCircuit, file, zkpOk } from "./tools.mjs";
+import { Q, R } from "../harness/files.mjs";
+import { compileCircuit, withKey } from "./tools.mjs";
 
-export const R = 21888242871839275222246405745257275088548364400416034343698204186575808495617n;
-export const Q = 21888242871839275222246405745257275088696311157297823662689037894645226208583n;
 export const seed = process.env.SEED ?? "1";
 export const rounds = Number(process.env.ROUNDS ?? 16);
 
@@ -13,11 +12,7 @@ let drawn = 0;
 const below = (bound) => BigInt(`0x${createHash("sha512").update(`${seed} ${drawn++}`).digest("hex")}`) % bound;
 const pick = (choices) => choices[below(BigInt(choices.length))];
 
-export function makeCircuit() {
-  compileCircuit(circuitPath("spelled"));
-  zkpOk("groth16", "setup", file("spelled.r1cs"), file("spelled.zkey"));
-  return { wasm: file("spelled_js/spelled.wasm"), zkey: file("spelled.zkey") };
-}
+export const makeCircuit = () => withKey(compileCircuit("spelled"));
 
 // These take and return JSON text.
 const comma = () => pick([",", ", ", ",\n  ", "\r\n\t,"]);

@@ -7,12 +7,13 @@ import { createRequire } from "node:module";
 import { mock } from "node:test";
 import * as snarkjs from "snarkjs";
 import * as client from "../../clients/js/dist/node.js";
+import { Q, R } from "../harness/files.mjs";
 import { withDev } from "../harness/network.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
 import * as spelled from "./spelled.mjs";
-import { check, file, readJson, zkp, zkpOk, zkpProgram } from "./tools.mjs";
-import { saved } from "./verdicts/files.mjs";
+import { check, file, readJson, saved, zkp, zkpOk } from "./tools.mjs";
 
-const { Q, R, rounds, seed, someEncoding } = spelled;
+const { rounds, seed, someEncoding } = spelled;
 
 async function post(url, text) {
   const headers = { "Content-Type": "application/json", Connection: "close" };

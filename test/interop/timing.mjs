@@ -4,7 +4,9 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as snarkjs from "snarkjs";
 import { countInstructions, countOfProcess, spreadInPercent } from "../harness/instructions.mjs";
-import { check, circuitPath, compileCircuit, file, readJson, runChecks, zkp, zkpJson, zkpOk, zkpProgram } from "./tools.mjs";
+import { zkpProgram } from "../harness/programs.mjs";
+import { powersOfTau } from "./shapes.mjs";
+import { check, circuitPath, compileText, file, readJson, runChecks, saved, withKey, zkp, zkpJson, zkpOk } from "./tools.mjs";
 
 const uniform = ["--timing", "uniform"];
 const outputs = () => [file("proof.json"), file("public.json")];
@@ -21,11 +23,7 @@ function writeBallots(count) {
   return [file("empty.json"), file("full.json")];
 }
 
-function compile(name, source, ...options) {
-  writeFileSync(file(`${name}.circom`), source);
-  compileCircuit(file(`${name}.circom`), "--O1", ...options);
-  return [`${name}.r1cs`, `${name}_js/${name}.wasm`, `${name}.zkey`].map(file);
-}
+const compile = (name, source, ...options) => compileText(name, source, "--O1", ...options);
 
 async function expectProof(system, zkey, ...args) {
   const { status, stderr } = zkp(system, ...args);
@@ -37,9 +35,8 @@ async function expectProof(system, zkey, ...args) {
 }
 
 async function checkGroth16(source) {
-  const [r1cs, wasm, zkey] = compile("ballots", source);
+  const { r1cs, wasm, zkey } = withKey(compile("ballots", source));
   const inputs = writeBallots(32);
-  zkpOk("groth16", "setup", r1cs, zkey);
   const prepare = (...options) => zkpOk("zkey", "prepare", zkey, "--r1cs", r1cs, "--wasm", wasm, ...options);
   const cache = ["--cache", `${zkey}.prepared`];
   const spread = (...options) => spreadInPercent(countInstructions(zkpProgram, zkey, wasm, inputs, options));
@@ -100,8 +97,7 @@ async function checkGroth16(source) {
 }
 
 function checkBls12381(source) {
-  const [r1cs, wasm, zkey] = compile("other_curve", source, "--prime", "bls12381");
-  zkpOk("groth16", "setup", r1cs, zkey);
+  const { wasm, zkey } = withKey(compile("other_curve", source, "--prime", "bls12381"));
   const spread = (...options) =>
     spreadInPercent(
       writeBallots(32).map((input) => countOfProcess([zkpProgram, "groth16", "fullprove", input, wasm, zkey, ...outputs(), ...options])),
@@ -113,17 +109,12 @@ function checkBls12381(source) {
 // Most columns of this circuit's table are 0 if its inputs are.
 async function checkPlonkAndFflonk() {
   const body = "signal input x[60]; signal y[60]; signal output z; z <== 0; for (var i = 0; i < 60; i++) y[i] <== x[i] * x[i];";
-  const [r1cs, wasm, zkey] = compile("squares", `pragma circom 2.0.0; template T() { ${body} } component main = T();`);
-  const inputs = [0, 1].map((factor) => {
-    writeFileSync(file(`${factor}.json`), JSON.stringify({ x: Array.from({ length: 60 }, (_, i) => factor * i) }));
-    return file(`${factor}.json`);
-  });
-  zkpOk("powersoftau", "new", "bn128", "10", file("0.ptau"));
-  zkpOk("powersoftau", "contribute", file("0.ptau"), file("1.ptau"), "-e=text");
+  const { r1cs, wasm, zkey } = compile("squares", `pragma circom 2.0.0; template T() { ${body} } component main = T();`);
+  const inputs = [0, 1].map((factor) => saved(`${factor}.json`, { x: Array.from({ length: 60 }, (_, i) => factor * i) }));
   for (const system of ["fflonk", "plonk"]) {
     await check(`snarkjs accepts uniform proofs of ${system}`, async () => {
       rmSync(zkey, { force: true });
-      zkpOk(system, "setup", r1cs, file("1.ptau"), zkey);
+      zkpOk(system, "setup", r1cs, powersOfTau(10), zkey);
       await expectProof(system, zkey, "fullprove", inputs[0], wasm, zkey, ...outputs(), ...uniform);
     });
   }
@@ -137,9 +128,8 @@ async function checkPlonkAndFflonk() {
 async function checkProgramWith(condition) {
   const count = `function count(x) { var n = 0; while (${condition}) n++; return n; }`;
   const template = "template T() { signal input x; signal output y; y <-- count(x); y * y === y; }";
-  const [r1cs, wasm, zkey] = compile("loop", `pragma circom 2.0.0; ${count} ${template} component main = T();`);
+  const { wasm, zkey } = withKey(compile("loop", `pragma circom 2.0.0; ${count} ${template} component main = T();`));
   writeFileSync(file("x.json"), '{"x": 0}');
-  zkpOk("groth16", "setup", r1cs, zkey);
   const warning = /loop\.wasm: the time of the witness program can reveal its inputs.*loop/;
   assert.match(zkp("zkey", "prepare", zkey, "--wasm", wasm, ...uniform).stderr, warning);
   assert.match(await expectProof("groth16", zkey, "fullprove", file("x.json"), wasm, zkey, ...outputs()), warning);
@@ -149,10 +139,9 @@ async function checkProgramWith(condition) {
 async function checkCacheOfOtherProgram() {
   const source = (hint) =>
     `pragma circom 2.0.0; template T() { signal input x; signal h <-- ${hint}; signal output y <== h * x; } component main = T();`;
-  const [r1cs, withBit, zkey] = compile("bit", source("x & 1"));
-  const [, withByte] = compile("byte", source("x & 255"));
+  const { wasm: withBit, zkey } = withKey(compile("bit", source("x & 1")));
+  const { wasm: withByte } = compile("byte", source("x & 255"));
   writeFileSync(file("x.json"), '{"x": 7}');
-  zkpOk("groth16", "setup", r1cs, zkey);
   zkpOk("zkey", "prepare", zkey, "--wasm", withBit, ...uniform);
   assert.match(await expectProof("groth16", zkey, "fullprove", file("x.json"), withByte, zkey, ...outputs()), /is not used.*\.wasm/);
 }

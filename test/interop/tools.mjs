@@ -1,38 +1,44 @@
 // Running zkp, checks as tests of node:test, and paths below the scratch folder.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { createRequire } from "node:module";
-import { dirname, join } from "node:path";
+import { existsSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { jsonIn, scratchFolder, toJson, top } from "../harness/files.mjs";
+import { compileInto, compileTextInto, endCurves, zkpProgram } from "../harness/programs.mjs";
 
-const require = createRequire(import.meta.url);
 // The folder test/interop.
-export const here = dirname(fileURLToPath(import.meta.url));
+export const here = join(top, "test/interop");
 
-export const zkpProgram = process.env.ZKP ?? "build/release/bin/zkp";
 if (!existsSync(zkpProgram)) throw new Error(`there is no ${zkpProgram}; build it, or set ZKP`);
 
 let folder = "";
 export const file = (name) => join(folder, name);
-export const readJson = (name) => JSON.parse(readFileSync(file(name), "utf8"));
+export const readJson = (name) => jsonIn(file(name));
+
+// Writes bytes, text or JSON to the scratch folder, and returns the path.
+export function saved(name, content) {
+  writeFileSync(file(name), typeof content === "string" || ArrayBuffer.isView(content) ? content : toJson(content));
+  return file(name);
+}
 
 // A circuit of circuits/.
 export const circuitPath = (name) => join(here, "circuits", `${name}.circom`);
 
-// Makes NAME.r1cs, NAME.sym and NAME_js/NAME.wasm in the scratch folder. circom sees only files below the folder it runs
-// in, and has circomlib in that one.
-export const compileCircuit = (path, ...options) => compileInto(file("."), path, ...options);
+// These compile into the scratch folder.
+export const compileCircuit = (name, ...options) => compileInto(folder, circuitPath(name), ...options);
+export const compileText = (name, source, ...options) => compileTextInto(folder, name, source, ...options);
 
-export function compileInto(output, path, ...options) {
-  const compiler = require.resolve("circom2/cli.js");
-  const libraries = join(dirname(require.resolve("circomlib/package.json")), "..");
-  const quickStart = ["--no-wasm-tier-up", "--no-wasm-dynamic-tiering"]; // optimising circom takes longer than running it
-  const args = [...quickStart, compiler, path, "--r1cs", "--wasm", "--sym", "-o", output, "-l", libraries, ...options];
-  const result = spawnSync(process.execPath, args, { encoding: "utf8", cwd: libraries });
-  if (result.status !== 0) throw new Error(`circom: ${result.stdout}${result.stderr}`);
+// Gives a compiled circuit a development key.
+export function withKey(circuit) {
+  zkpOk("groth16", "setup", circuit.r1cs, circuit.zkey);
+  return circuit;
+}
+
+// A link to zkp that has the name snarkjs.
+export function linkNamedSnarkjs() {
+  if (!existsSync(file("snarkjs"))) symlinkSync(zkpProgram, file("snarkjs"));
+  return file("snarkjs");
 }
 
 // Arguments that name files of the scratch folder are given by file().
@@ -54,6 +60,12 @@ export function zkpOk(...args) {
   assert.equal(result.status, 0, `zkp ${args.join(" ")}: ${result.stderr}`);
   return result.stdout;
 }
+export function zkpRefuses(cause, ...args) {
+  const { status, stderr } = zkp(...args);
+  assert.notEqual(status, 0, `zkp ${args.join(" ")}`);
+  assert.match(stderr, cause, `zkp ${args.join(" ")}: ${stderr}`);
+  return status;
+}
 // Runs the body, which may be asynchronous, with the variable that lets programs use unsafe keys.
 export function withInsecureSetup(body) {
   const reset = () => delete process.env.ZKP_ALLOW_INSECURE_SETUP;
@@ -66,6 +78,12 @@ export function withInsecureSetup(body) {
   }
   return result instanceof Promise ? result.finally(reset) : result;
 }
+// The exit status of a command, with the members of its report.
+export function reportOf(...words) {
+  const { status, stdout } = zkp(...words, "--json");
+  return { status, ...JSON.parse(stdout) };
+}
+export const kindsOf = ({ findings }) => findings.map(({ kind }) => kind);
 // What a command prints for programs.
 export const zkpJson = (...args) => JSON.parse(zkpOk(...args, "--json"));
 
@@ -83,23 +101,17 @@ export async function check(what, body) {
 
 export const skip = (what) => console.log(`SKIPPED ${what}`);
 
-// Runs the body with a new scratch folder, and cleans up after it.
-export async function inScratchFolder(name, body) {
-  folder = mkdtempSync(join(tmpdir(), `zkp-${name}-`));
-  try {
-    await body();
-  } finally {
-    // snarkjs keeps worker threads in a global curve, which would keep the process alive.
-    for (const curve of [globalThis.curve_bn128, globalThis.curve_bls12381]) await curve?.terminate();
-    rmSync(folder, { recursive: true, force: true });
-  }
+// Runs the body with a new scratch folder.
+export async function inScratchFolder(body) {
+  folder = scratchFolder();
+  await body().finally(endCurves);
 }
 
 // Runs the body, which calls check(), as a test in a scratch folder.
 export async function runChecks(name, body) {
   await test(name, (t) => {
     suite = t;
-    return inScratchFolder(name, body);
+    return inScratchFolder(body);
   });
   // A check that has failed may have left a server or a browser behind, which would keep the process alive.
   setTimeout(() => {

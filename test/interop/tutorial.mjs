@@ -6,9 +6,10 @@
 // --bls12381 takes the other curve, which has no FFLONK, and for which snarkjs has no usable call data.
 import { strict as assert } from "node:assert";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
+import { compileTextInto, realSnarkjs, zkpProgram } from "../harness/programs.mjs";
 import { checkOtherOutput, compareOutput, runProgram } from "./output.mjs";
-import { check, circuitPath, compileCircuit, file, here, runChecks, zkpProgram } from "./tools.mjs";
+import { check, circuitPath, file, runChecks } from "./tools.mjs";
 
 const SMALL = { power: 6, constraints: 2 };
 const FULL = { power: 14, constraints: 1000 };
@@ -87,7 +88,7 @@ async function compare([line, output], folder) {
 
 /** @param {string} line @param {string} folder @returns {string} the standard output */
 function runZkp(line, folder) {
-  const { status, stdout, stderr } = runProgram(resolve(zkpProgram), line, folder);
+  const { status, stdout, stderr } = runProgram(zkpProgram, line, folder);
   assert.equal(status, 0, `${line}: ${stdout}${stderr}`);
   return stdout;
 }
@@ -96,13 +97,11 @@ function runZkp(line, folder) {
 function withCircuit(constraints) {
   const source = readFileSync(circuitPath("squares"), "utf8").replace("Squares(1000)", `Squares(${constraints})`);
   mkdirSync(file("tutorial"));
-  writeFileSync(file("tutorial/circuit.circom"), source);
+  compileTextInto(file("tutorial"), "circuit", source, "--prime", CURVE);
   writeFileSync(file("tutorial/input.json"), '{"a": "3", "b": "11"}');
-  compileCircuit(file("tutorial/circuit.circom"), "--prime", CURVE);
   return (name) => {
     const folder = file(`tutorial-${name}`);
     cpSync(file("tutorial"), folder, { recursive: true });
-    for (const made of ["circuit.r1cs", "circuit.sym", "circuit_js"]) cpSync(file(made), join(folder, made), { recursive: true });
     return folder;
   };
 }
@@ -113,7 +112,7 @@ async function checkTutorial({ power, constraints }) {
 
   await check("tutorial: these are the commands of snarkjs' README", () => {
     const commandOf = (/** @type {string} */ line) => line.replace(/ (bn128|bls12381|\S*[._]).*/, "");
-    const readme = readFileSync(join(here, "node_modules/snarkjs/README.md"), "utf8");
+    const readme = readFileSync(join(realSnarkjs, "README.md"), "utf8");
     const theirs = Array.from(readme.matchAll(/^snarkjs (?!is )(\w+ \w+ .*)/gm), ([, line]) => line).filter(
       (line) => !line.includes("--help"),
     );

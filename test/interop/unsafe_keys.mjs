@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { ChaCha, buildBn128, utils } from "ffjavascript";
 import { createHash } from "node:crypto";
+import { sectionsOf, testdata } from "../harness/files.mjs";
 import { file, zkpOk } from "./tools.mjs";
-import { sectionsOf, testdata } from "./verdicts/files.mjs";
 
 export const [r1cs, wasm, witness] = ["r1cs", "wasm", "wtns"].map((kind) => testdata(`product.${kind}`));
 

@@ -3,17 +3,19 @@
 import { strict as assert } from "node:assert";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import * as snarkjs from "snarkjs";
+import { Client, provePrivately } from "../../clients/js/dist/node.js";
+import { top } from "../harness/files.mjs";
+import { Api, eventually, withDev } from "../harness/network.mjs";
 import { hasBrowser, withWebsite } from "./browser.mjs";
-import { scriptsForPages } from "./like_snarkjs/places.mjs";
-import { startOperators, writeConfiguration } from "./operators.mjs";
+import { configureOperators, withOperators } from "./operators.mjs";
 import { startProxy } from "./proxy.mjs";
-import { check, circuitPath, compileCircuit, file, here, readJson, skip, zkpOk } from "./tools.mjs";
+import { check, compileCircuit, file, readJson, saved, skip, withKey, zkpOk } from "./tools.mjs";
 
-const clientUrl = pathToFileURL(join(here, "../../clients/js/dist/node.js"));
+const clientUrl = pathToFileURL(join(top, "clients/js/dist/node.js"));
 const part = (number) => `PUT uploads/ID/parts/${number}`;
 const sorted = (numbers) => [...numbers].sort((a, b) => a - b);
 
@@ -23,10 +25,6 @@ async function expectProof({ proof, publicSignals }) {
 }
 
 const countTasks = async (url) => (await (await fetch(`${url}/api/v1/proof?circuit_type=wide`)).json()).tasks.length;
-
-async function untilGone(url) {
-  while ((await fetch(url)).status !== 404) await new Promise((resolve) => setTimeout(resolve, 10));
-}
 
 async function checkRegistration({ client, proxy }) {
   const files = [file("wide_js/wide.wasm"), file("wide.zkey")];
@@ -72,7 +70,7 @@ async function checkWitnesses({ client, proxy, url }) {
     proxy.plan({ [part(2)]: "hold" });
     const onUpload = ({ sentBytes }) => sentBytes > 0 && stop.abort(new Error("changed my mind"));
     await assert.rejects(client.proveWitness("wide", witness, { signal: stop.signal, onUpload }), /changed my mind/);
-    await untilGone(url + proxy.lastUpload);
+    await eventually(async () => (await fetch(url + proxy.lastUpload)).status === 404);
   });
   await check("uploads: a wrong witness and an unknown circuit are refused early", async () => {
     proxy.plan();
@@ -85,23 +83,20 @@ async function checkWitnesses({ client, proxy, url }) {
   });
 }
 
-async function checkPage({ proxy, url, visit, origin, files }) {
+async function checkPage({ proxy, url }, { visit, origin }) {
   await check("uploads: a browser that was killed continues its witness, with a token", async () => {
-    const body = JSON.stringify({ circuits: ["wide"], origin, visitor: "ann", most_request_kib: 9000 });
-    const headers = { "Content-Type": "application/json" };
-    const { token } = await (await fetch(`${url}/api/v1/tokens`, { method: "POST", headers, body })).json();
-    Object.assign(files, scriptsForPages(), { "wide.wtns": readFileSync(file("wide.wtns")) });
-    files["upload.html"] = `
+    const token = await new Api(url).token({ circuits: ["wide"], origin, visitor: "ann", most_request_kib: 9000 });
+    const page = `
       <script src="snarkjs.min.js"></script>
       <script type="module">
-        const witness = new File([await (await fetch("wide.wtns")).blob()], "wide.wtns");
+        const witness = new File([await (await fetch("files/wide.wtns")).blob()], "wide.wtns");
         const client = new snarkjs.Client({ url: "${proxy.url}", key: "${token}" });
         say(await client.proveWitness("wide", witness, { onUpload: say }));
       </script>`;
     proxy.plan({ [part(1)]: "hold", [part(2)]: "hold" });
-    assert.equal((await visit("upload.html", ({ sentBytes }) => sentBytes > 0)).error, undefined);
+    assert.equal((await visit(page, ({ sentBytes }) => sentBytes > 0)).error, undefined);
     proxy.plan({ [part(1)]: "cut" });
-    const said = await visit("upload.html", ({ taskId }) => taskId);
+    const said = await visit(page, ({ taskId }) => taskId);
     assert.equal(said.error, undefined);
     await expectProof(said);
     assert.deepEqual(sorted(new Set(proxy.parts())), [1, 2]);
@@ -138,44 +133,35 @@ async function checkAccounts({ client, proxy, url }) {
   });
 }
 
-async function checkShares(provePrivately, origin) {
-  const operators = await startOperators(origin);
+async function checkShares(operators, circuit) {
+  const configuration = configureOperators(operators, "wide", circuit);
+  await check("uploads: three operators prove large shares", async () => {
+    const progress = [];
+    await expectProof(await provePrivately(configuration, "wide", { a: 2, b: 3 }, { onUpload: (now) => progress.push(now) }));
+    const { sentBytes, totalBytes } = progress.at(-1);
+    assert.ok(sentBytes === totalBytes && totalBytes > operators.length * 8 * 2 ** 20);
+  });
+}
+
+async function checkGateway(url, site, isThorough) {
+  const proxy = await startProxy(url);
   try {
-    writeConfiguration(operators, "wide", { a: 2, b: 3 });
-    await check("uploads: three operators prove large shares", async () => {
-      const progress = [];
-      const onUpload = (now) => progress.push(now);
-      await expectProof(await provePrivately(file("wide_operators.json"), "wide", { a: 2, b: 3 }, { onUpload }));
-      const { sentBytes, totalBytes } = progress.at(-1);
-      assert.ok(sentBytes === totalBytes && totalBytes > operators.length * 8 * 2 ** 20);
-    });
+    const context = { client: new Client({ url: proxy.url }), proxy, url };
+    await checkRegistration(context);
+    await checkWitnesses(context);
+    if (isThorough && hasBrowser()) await checkPage(context, site);
+    else if (isThorough) skip("uploads from a browser: there is no chromium");
+    await checkAccounts(context);
   } finally {
-    for (const { child } of operators) child.kill();
-    await Promise.all(operators.map(({ child }) => once(child, "exit")));
+    proxy.stop();
   }
 }
 
 // `isThorough` adds a browser and private proving.
 export async function checkUploads({ isThorough }) {
-  const { Client, provePrivately } = await import(clientUrl);
-  compileCircuit(circuitPath("wide"), "--O0");
-  zkpOk("groth16", "setup", file("wide.r1cs"), file("wide.zkey"));
-  zkpOk("zkey", "export", "verificationkey", file("wide.zkey"), file("wide_key.json"));
-  writeFileSync(file("wide_input.json"), '{"a": 2, "b": 3}');
-  zkpOk("wtns", "calculate", file("wide_js/wide.wasm"), file("wide_input.json"), file("wide.wtns"));
-  const files = {};
-  await withWebsite(files, ["wide"], async (url, visit, origin) => {
-    const proxy = await startProxy(url);
-    try {
-      const context = { client: new Client({ url: proxy.url }), proxy, url, visit, origin, files };
-      await checkRegistration(context);
-      await checkWitnesses(context);
-      if (isThorough && hasBrowser()) await checkPage(context);
-      else if (isThorough) skip("uploads from a browser: there is no chromium");
-      await checkAccounts(context);
-      if (isThorough) await checkShares(provePrivately, origin);
-    } finally {
-      proxy.stop();
-    }
-  });
+  const circuit = withKey(compileCircuit("wide", "--O0"));
+  zkpOk("zkey", "export", "verificationkey", circuit.zkey, file("wide_key.json"));
+  zkpOk("wtns", "calculate", circuit.wasm, saved("wide_input.json", { a: 2, b: 3 }), file("wide.wtns"));
+  await withWebsite((site) => withDev(file("uploads-data"), (url) => checkGateway(url, site, isThorough), ["--cors-origin", site.origin]));
+  if (isThorough) await withOperators("http://localhost", (operators) => checkShares(operators, circuit));
 }

@@ -1,15 +1,13 @@
 // Witness programs of several versions of circom, buses, and a circuit near the compiler's limits: zkp, the JavaScript
 // client and the network against snarkjs.
 import { strict as assert } from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { readFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
-import { withDev } from "../harness/network.mjs";
-import { check, compileCircuit, file, here, zkp, zkpOk } from "./tools.mjs";
-
-const fixture = (name) => join(here, "../../test/data/programs", name);
-const client = () => import(pathToFileURL(join(here, "../../clients/js/dist/node.js")));
+import * as client from "../../clients/js/dist/node.js";
+import { Api, withDev } from "../harness/network.mjs";
+import { compileInto } from "../harness/programs.mjs";
+import { witnessData, witnessOf } from "./like_snarkjs/places.mjs";
+import { check, compileText, file, saved, zkp, zkpOk } from "./tools.mjs";
 
 const a = ["-2", `${2n ** 200n}`, "-2147483649", "2147483648", "5", "2147483647"];
 const chosen = [0, 7, 200].map((b) => ({ a, b }));
@@ -18,34 +16,26 @@ const point = (x, y) => ({ y, x });
 const mixed = { ...flat, stops: [point(7, 8), point(9, 0)] };
 const fields = { k: 2, stops: mixed.stops, path: { marks: [5, 6], ends: [point(1, 2), point(3, 4)] } };
 
-async function witnessOf(library, wasm, inputs) {
-  const witness = { type: "mem" };
-  await library.wtns.calculate(inputs, wasm, witness);
-  return Buffer.from(witness.data);
-}
+const bytesBy = async (library, wasm, inputs) => Buffer.from((await witnessOf(library, inputs, wasm)).data);
+const calculate = (wasm, inputs) => zkp("wtns", "calculate", wasm, saved("version.json", inputs), file("version.wtns"));
 
-function calculate(wasm, inputs) {
-  writeFileSync(file("version.json"), JSON.stringify(inputs));
-  return zkp("wtns", "calculate", wasm, file("version.json"), file("version.wtns"));
-}
-
-async function assertWitness(wasm, inputs, expected = witnessOf(snarkjs, wasm, inputs)) {
+async function assertWitness(wasm, inputs, expected = bytesBy(snarkjs, wasm, inputs)) {
   const result = calculate(wasm, inputs);
   assert.equal(result.status, 0, result.stderr);
   assert.deepEqual(readFileSync(file("version.wtns")), await expected);
-  assert.deepEqual(await witnessOf(await client(), wasm, inputs), await expected);
+  assert.deepEqual(await bytesBy(client, wasm, inputs), await expected);
 }
 
 async function assertRefused(wasm, inputs, says) {
   const { status, stderr } = calculate(wasm, inputs);
   assert.equal(status, 1);
   assert.match(stderr, says);
-  await assert.rejects(witnessOf(await client(), wasm, inputs), says);
+  await assert.rejects(bytesBy(client, wasm, inputs), says);
 }
 
 async function checkOldPrograms() {
   for (const name of ["choose-0.5.46.wasm", "weigh-2.0.3.wasm"]) {
-    const wasm = fixture(name);
+    const wasm = witnessData(name);
     await check(`${name}: the witnesses of snarkjs, and errors that name the cause`, async () => {
       for (const inputs of chosen) await assertWitness(wasm, inputs);
       await assertRefused(wasm, { a, b: 256 }, /(choose.circom:16:2|Range_0 line: 7)$/m);
@@ -55,27 +45,26 @@ async function checkOldPrograms() {
     });
   }
   await check("circom 0.5.9: the wires are in order, which they are not with snarkjs", async () => {
-    const expected = witnessOf(snarkjs, fixture("choose-0.5.46.wasm"), chosen[1]);
-    await assertWitness(fixture("choose-0.5.9.wasm"), chosen[1], expected);
+    const expected = bytesBy(snarkjs, witnessData("choose-0.5.46.wasm"), chosen[1]);
+    await assertWitness(witnessData("choose-0.5.9.wasm"), chosen[1], expected);
   });
   await check("circom 0.5: a constraint can come before the value of its signal", async () => {
-    await assertWitness(fixture("early-0.5.46.wasm"), { a: 3 });
-    await assertRefused(fixture("early-0.5.46.wasm"), { a: 13 }, /early.circom:5:2$/m);
+    await assertWitness(witnessData("early-0.5.46.wasm"), { a: 3 });
+    await assertRefused(witnessData("early-0.5.46.wasm"), { a: 13 }, /early.circom:5:2$/m);
   });
 }
 
 async function checkNewPrograms() {
   await check("a bus is a list or an object", async () => {
-    const wasm = fixture("buses.wasm");
-    for (const inputs of [flat, mixed, fields]) await assertWitness(wasm, inputs, witnessOf(snarkjs, wasm, flat));
+    const wasm = witnessData("buses.wasm");
+    for (const inputs of [flat, mixed, fields]) await assertWitness(wasm, inputs, bytesBy(snarkjs, wasm, flat));
     await assertRefused(wasm, { path: flat.path, stops: flat.stops, "stops[0].x": 1 }, /stops\[0\]\.x'? overlap/);
     await assertRefused(wasm, { ...flat, stops: [point(7, 8)] }, /stops'? are missing: got 2 values, want 4/);
   });
   await check("1100 input signals, and a sum of 200 terms", async () => {
     const names = Array.from({ length: 1100 }, (_, i) => `v${i}`);
     const body = `signal input ${names}; signal output sum <== ${names.slice(-200).join(" + ")};`;
-    writeFileSync(file("many.circom"), `pragma circom 2.2.0; template Many() { ${body} } component main = Many();`);
-    compileCircuit(file("many.circom"));
+    compileText("many", `pragma circom 2.2.0; template Many() { ${body} } component main = Many();`);
     await assertWitness(file("many_js/many.wasm"), Object.fromEntries(names.map((name, i) => [name, i])));
   });
 }
@@ -85,40 +74,30 @@ async function checkRegistered(url, name, { r1cs, wasm, options = [], tasks, wro
   zkpOk("groth16", "setup", r1cs, zkey);
   zkpOk("circuit", "add", name, "--wasm", wasm, "--zkey", zkey, ...options, "--url", url);
   const key = await snarkjs.zKey.exportVerificationKey(zkey);
-  const submit = (inputs) =>
-    fetch(`${url}/api/v1/proof`, {
-      method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify({ circuit_type: name, inputs }),
-    });
   await check(`${name}: the network checks the inputs, and snarkjs accepts its proofs`, async () => {
     for (const inputs of tasks) {
-      const { task_id: id } = await (await submit(inputs)).json();
-      const task = await (await fetch(`${url}/api/v1/proof/${id}?wait=60s`)).json();
-      assert.equal(task.status, "completed", JSON.stringify(task));
+      const task = await new Api(url).prove({ circuit_type: name, inputs });
       assert.ok(await snarkjs.groth16.verify(key, task.result.public_signals, task.result.proof));
     }
-    const refused = await submit(wrong);
-    assert.equal(refused.status, 422, await refused.text());
+    const refused = await new Api(url).send("POST", "/api/v1/proof", { circuit_type: name, inputs: wrong });
+    assert.equal(refused.status, 422, JSON.stringify(refused.json));
   });
 }
 
 export async function checkVersions() {
   await checkOldPrograms();
   await checkNewPrograms();
-  writeFileSync(file("buses.circom"), readFileSync(fixture("buses.circom")));
-  compileCircuit(file("buses.circom"));
+  const buses = compileInto(file("."), witnessData("buses.circom"));
   await withDev(file("versions"), async (url) => {
     await checkRegistered(url, "choose", {
-      r1cs: fixture("choose.r1cs"),
-      wasm: fixture("choose-0.5.46.wasm"),
+      r1cs: witnessData("choose.r1cs"),
+      wasm: witnessData("choose-0.5.46.wasm"),
       tasks: chosen,
       wrong: { a },
     });
     await checkRegistered(url, "buses", {
-      r1cs: file("buses.r1cs"),
-      wasm: file("buses_js/buses.wasm"),
-      options: ["--sym", file("buses.sym")],
+      ...buses,
+      options: ["--sym", buses.sym],
       tasks: [fields, flat, mixed],
       wrong: { ...flat, stops: [point(7, 8)] },
     });

@@ -1,18 +1,13 @@
 // Witnesses and whole proofs of circom's circuits, from their .wasm and inputs.
 import { strict as assert } from "node:assert";
-import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
+import { sha256 } from "../harness/files.mjs";
 import { circuits, inputsOf } from "./circuits.mjs";
-import { check, circuitPath, compileCircuit, file, readJson, zkp, zkpOk } from "./tools.mjs";
-
-const write = (name, value) => {
-  writeFileSync(file(name), JSON.stringify(value));
-  return file(name);
-};
+import { check, compileCircuit, file, readJson, saved, zkp, zkpOk } from "./tools.mjs";
 
 async function checkWitness(name, wasm, r1cs, { inputs, wrong, says, logs = "" }) {
-  const input = write(`${name}.json`, inputs);
+  const input = saved(`${name}.json`, inputs);
   const [ours, theirs] = [file(`${name}.wtns`), file(`${name}-snarkjs.wtns`)];
   await check(`${name}: zkp calculates the witness that snarkjs does, byte for byte`, async () => {
     const result = zkp("wtns", "calculate", wasm, input, ours);
@@ -32,7 +27,7 @@ async function checkWitness(name, wasm, r1cs, { inputs, wrong, says, logs = "" }
     assert.match(result.stderr, /constraint/);
   });
   await check(`${name}: wrong inputs are refused as circom says it`, () => {
-    const result = zkp("wtns", "calculate", wasm, write("wrong.json", { ...inputs, ...wrong }), file("no.wtns"));
+    const result = zkp("wtns", "calculate", wasm, saved("wrong.json", { ...inputs, ...wrong }), file("no.wtns"));
     assert.equal(result.status, 1, result.stderr);
     assert.match(result.stderr, says);
   });
@@ -50,8 +45,7 @@ async function checkFullProof(name, wasm, r1cs) {
 
 // From circom's files to the proof.
 export async function checkCircuit(name) {
-  compileCircuit(circuitPath(name));
-  const [wasm, r1cs] = [file(`${name}_js/${name}.wasm`), file(`${name}.r1cs`)];
+  const { wasm, r1cs } = compileCircuit(name);
   await checkWitness(name, wasm, r1cs, { ...circuits[name], inputs: await inputsOf(name) });
   await checkFullProof(name, wasm, r1cs);
 }
@@ -60,6 +54,6 @@ export async function checkWitnesses() {
   for (const name of Object.keys(circuits)) await checkCircuit(name);
   await check("SHA-256 by circom's circuit is SHA-256", () => {
     const bits = readJson("sha256.public.json").slice(0, 256).join("");
-    assert.equal(BigInt(`0b${bits}`), BigInt(`0x${createHash("sha256").update("zkpproof").digest("hex")}`));
+    assert.equal(BigInt(`0b${bits}`), BigInt(`0x${sha256("zkpproof")}`));
   });
 }

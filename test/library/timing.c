@@ -17,7 +17,7 @@ int main(void) {
   for (int i = 0; i < 20; ++i) {
     const double start = now_s();
     CHECK(!prove(circuit, inputs, NULL));
-    printf("%.4f\n", now_s() - start);
+    printf("%.6f\n", now_s() - start);
   }
   close_circuit(circuit);
   return 0;

@@ -13,18 +13,18 @@
 // --prepared says. So `--folder ~/circuits --circuits vote` measures your files in ~/circuits/vote.
 // Needs `scripts/ci clients browsers` to have run, Linux, and a machine that does nothing else.
 import assert from "node:assert/strict";
-import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
-import { availableParallelism, cpus, tmpdir } from "node:os";
+import { existsSync, readFileSync } from "node:fs";
+import { availableParallelism, cpus } from "node:os";
 import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 
 import { Browser, versionOf } from "../browsers/browser.mjs";
 import { ISOLATION, Site } from "../browsers/site.mjs";
-import { makeCircuit } from "./browser_circuits.mjs";
-import { median } from "./in_turn.mjs";
+import { top } from "../harness/files.mjs";
+import { endCurves, interop } from "../harness/programs.mjs";
+import { circuitIn } from "./circuits.mjs";
+import { described, file, median, useFolder } from "./in_turn.mjs";
 import { becomeQuiet, watch } from "./process_group.mjs";
 
 const { values: options } = parseArgs({
@@ -37,11 +37,10 @@ const { values: options } = parseArgs({
     prepared: { type: "string", default: "semaphore" },
     firefox: { type: "boolean", default: false },
     flag: { type: "string", multiple: true, default: [] },
-    client: { type: "string", default: fileURLToPath(new URL("../../clients/js/dist", import.meta.url)) },
+    client: { type: "string", default: join(top, "clients/js/dist") },
     folder: { type: "string" },
   },
 });
-const interop = createRequire(new URL("../interop/package.json", import.meta.url));
 const snarkjs = interop("snarkjs");
 const LIBRARIES = { zkp: "/zkp/browser.js", snarkjs: "/snarkjs/snarkjs.min.js" };
 const folders = { "/zkp/": resolve(options.client), "/snarkjs/": dirname(interop.resolve("snarkjs")) };
@@ -145,11 +144,7 @@ const ROWS = [
 
 function print(title, runs) {
   const valuesOf = (prover, name) => (runs[prover] ?? []).map((run) => run[name]).filter((value) => value !== undefined);
-  const shown = (value) => value.toFixed(value < 100 ? 1 : 0);
-  function cell(values) {
-    const range = values.length > 1 ? ` (${shown(Math.min(...values))} to ${shown(Math.max(...values))})` : "";
-    return values.length > 0 ? shown(median(values)) + range : "";
-  }
+  const cell = (values) => (values.length > 0 ? described(values) : "");
   console.log(`\n| ${title} | zkp | snarkjs | snarkjs / zkp |\n|---|---|---|---|`);
   for (const [label, ourName, theirName = ourName] of ROWS) {
     const [ours, theirs] = [valuesOf("zkp", ourName), valuesOf("snarkjs", theirName)];
@@ -166,10 +161,9 @@ function preparationOf(name, folder) {
   return existsSync(join(folder, "circuit.r1cs")) ? { r1cs: "/circuit.r1cs" } : {};
 }
 
-async function compare(name, folder) {
-  const inputs = JSON.parse(readFileSync(join(folder, "input.json"), "utf8"));
+async function compare({ name, folder, zkey, inputs }) {
   const circuit = { folder, inputs, preparation: preparationOf(name, folder) };
-  const key = await snarkjs.zKey.exportVerificationKey(join(folder, "circuit.zkey"));
+  const key = await snarkjs.zKey.exportVerificationKey(zkey);
   let expectedSignals;
   for (const isIsolated of isolations) {
     const runs = {};
@@ -192,13 +186,9 @@ for (const name of provers.includes("zkp") ? ["browser.js", "zkp-wasm.js", "zkp-
   const bytes = readFileSync(join(options.client, name));
   console.log(`${name}: ${Math.round(bytes.length / 1000)} kB, ${Math.round(gzipSync(bytes).length / 1000)} kB with gzip`);
 }
-const kept = options.folder ? resolve(options.folder) : mkdtempSync(join(tmpdir(), "zkp-browser-circuits-"));
+useFolder(options.folder);
 try {
-  for (const name of options.circuits.split(",")) {
-    if (!existsSync(join(kept, name, "circuit.zkey"))) makeCircuit(name, join(kept, name));
-    await compare(name, join(kept, name));
-  }
+  for (const name of options.circuits.split(",")) await compare(await circuitIn(file(name)));
 } finally {
-  for (const curve of [globalThis.curve_bn128, globalThis.curve_bls12381]) await curve?.terminate();
-  if (!options.folder) rmSync(kept, { recursive: true });
+  await endCurves();
 }

@@ -6,7 +6,9 @@ import { spawnSync } from "node:child_process";
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 
-import { compile, file, inFolder, merkleSource, run, usualOptions, zkp } from "./in_turn.mjs";
+import { toJson } from "../harness/files.mjs";
+import { merkleInputs, merkleSource } from "./circuits.mjs";
+import { compile, file, run, useFolder, usualOptions, zkp } from "./in_turn.mjs";
 
 const { values: options, positionals: other } = parseArgs({
   allowPositionals: true,
@@ -25,9 +27,8 @@ function made(...args) {
 /** Returns the files of a Merkle path. @type {(curve: string, depth: number) => {r1cs: string, calculate: string[], witness: string}} */
 function circuit(curve, depth) {
   const name = `${curve}-path${depth}`;
-  const r1cs = compile(name, merkleSource(depth), "--O1", "--wasm", "--prime", curve);
-  const siblings = Array.from({ length: depth }, (_, i) => i + 2);
-  writeFileSync(file(`${name}.json`), JSON.stringify({ leaf: 1, siblings, sides: siblings.map((i) => i % 2) }));
+  const r1cs = compile(name, merkleSource(depth), "--O1", "--prime", curve);
+  writeFileSync(file(`${name}.json`), toJson(merkleInputs(depth)));
   const calculate = ["wtns", "calculate", file(`${name}_js/${name}.wasm`), file(`${name}.json`)];
   return { r1cs, calculate, witness: made(...calculate, file(`${name}.wtns`)) };
 }
@@ -82,16 +83,15 @@ function ratio(args, backend) {
   return (ratios[ratios.length / 2 - 1] + ratios[ratios.length / 2]) / 2;
 }
 
-inFolder(options.folder, () => {
-  const backends = ["portable", "adx", "avx2fma", "avx512f", "avx512ifma", "arm64"].filter(
-    (backend) => spawnSync(zkp[0], ["bench", "field", "--runs", "1"], { env: { ...process.env, ZKP_KERNELS: backend } }).status === 0,
-  );
-  const rows = ["bn128", "bls12381"].flatMap((curve) =>
-    Object.entries(commands(curve)).map(([title, args]) => ({ title: `${curve} ${title}`, args })),
-  );
-  run(["taskset", "--cpu-list", "--pid", "0", String(process.pid)]);
-  for (const { title, args } of rows) {
-    const chosen = backends.filter((backend) => new RegExp(options.only).test(`${title} ${backend}`));
-    if (chosen.length > 0) console.log(`${title}: ${chosen.map((backend) => `${backend} ${ratio(args, backend).toFixed(3)}`).join(", ")}`);
-  }
-});
+useFolder(options.folder);
+const backends = ["portable", "adx", "avx2fma", "avx512f", "avx512ifma", "arm64"].filter(
+  (backend) => spawnSync(zkp[0], ["bench", "field", "--runs", "1"], { env: { ...process.env, ZKP_KERNELS: backend } }).status === 0,
+);
+const rows = ["bn128", "bls12381"].flatMap((curve) =>
+  Object.entries(commands(curve)).map(([title, args]) => ({ title: `${curve} ${title}`, args })),
+);
+run(["taskset", "--cpu-list", "--pid", "0", String(process.pid)]);
+for (const { title, args } of rows) {
+  const chosen = backends.filter((backend) => new RegExp(options.only).test(`${title} ${backend}`));
+  if (chosen.length > 0) console.log(`${title}: ${chosen.map((backend) => `${backend} ${ratio(args, backend).toFixed(3)}`).join(", ")}`);
+}

@@ -5,18 +5,17 @@
 //     --count   goes on until so many have contributed, and compares the first checks with the last
 //
 // It needs docs/site/add-prover, `scripts/setup test browsers dashboard` and the target prover_systems_groth16_powers_bench.
-import { once } from "node:events";
 import { readFileSync, statSync } from "node:fs";
-import { connect, createServer } from "node:net";
 import { parseArgs } from "node:util";
 
 import { Ceremony } from "../ceremony/fixture.mjs";
 import { begin, hasContributed, openPage, startBrowser } from "../ceremony/page.mjs";
-import { compile, inFolder, knownPowers, median, merkleSource, usualOptions } from "./in_turn.mjs";
+import { startRelay } from "../harness/network.mjs";
+import { merkleFilling } from "./circuits.mjs";
+import { compile, knownPowers, median, useFolder, usualOptions } from "./in_turn.mjs";
 
 const text = (value) => ({ type: "string", default: value });
 const { values: options } = parseArgs({ options: { ...usualOptions, power: text("16"), count: text("0"), browser: text("chromium") } });
-const CONSTRAINTS_PER_LEVEL = 525;
 const START_MS = 3000; // A new browser uses both cores for its own start, while a person would read the page.
 const cleanups = [];
 const run = { after: (cleanup) => cleanups.unshift(cleanup) };
@@ -30,22 +29,10 @@ async function seconds(work) {
 
 /** Returns the bytes that travel down and up for one contribution, with headers and pages. */
 async function countBytes(contribute) {
-  const counts = [0, 0];
-  const relay = createServer((client) => {
-    const server = connect(new URL(ceremony.url).port, "127.0.0.1");
-    for (const [way, [from, to]] of [
-      [server, client],
-      [client, server],
-    ].entries()) {
-      from
-        .on("data", ({ length }) => (counts[way] += length))
-        .on("error", () => to.destroy())
-        .pipe(to);
-    }
-  });
-  await once(relay.listen(0, "127.0.0.1").unref(), "listening");
-  await contribute((await ceremony.invite())[0].replace(/:\d+\//, `:${relay.address().port}/`));
-  return counts;
+  const counts = { down: 0, up: 0 };
+  const port = await startRelay(ceremony.url, ({ length }, direction) => (counts[direction] += length));
+  await contribute((await ceremony.invite())[0].replace(/:\d+\//, `:${port}/`));
+  return [counts.down, counts.up];
 }
 
 /** Asks for the page and the status all the time. The result stops that, and returns the longest wait. */
@@ -61,11 +48,12 @@ function watchPages() {
 }
 
 try {
-  let files;
-  inFolder(options.folder ?? ceremony.path("files"), () => {
-    const source = merkleSource(Math.floor(2 ** options.power / CONSTRAINTS_PER_LEVEL));
-    files = ["--ptau", knownPowers(Number(options.power)), `merkle=${compile(`merkle-${options.power}`, source, "--O1")}`];
-  });
+  useFolder(options.folder);
+  const files = [
+    "--ptau",
+    knownPowers(Number(options.power)),
+    `merkle=${compile(`merkle-${options.power}`, merkleFilling(options.power), "--O1")}`,
+  ];
   await ceremony.init(...files, "--allow-insecure-setup"); // These powers have a known secret.
   await ceremony.serve();
   const first = ceremony.published("merkle_0000.zkey");

@@ -5,7 +5,7 @@
 #
 # In each round, one prover for each core runs alone, and then the cluster. No key is prepared. The circuit is merkle_proof,
 # by default of the depth whose proof takes about 100 ms on one thread. Above 64, it is merkle_tree with DEPTH leaves.
-# Prints the medians of the rounds, and their ranges. With RELEASE=4, each round also runs a cluster of that release.
+# Prints the medians of the rounds, and their ranges.
 # The provers alone calculate no witnesses and verify nothing. Run nothing else meanwhile.
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
@@ -19,9 +19,6 @@ reserve_free_ports
 temporary_cluster
 work=$cluster_scratch
 export ZKP_BIN_DIR=${ZKP_BIN_DIR:-$top/build/release/bin} ZKP_PREPARE_AFTER=0
-today=$ZKP_BIN_DIR
-versions=(today)
-if [[ -n ${RELEASE:-} ]]; then test/releases/build "$RELEASE" && versions+=("release $RELEASE"); fi
 api=http://$(scripts/cluster address api-gateway)
 
 load() {
@@ -30,12 +27,12 @@ load() {
     jq -nc "{circuit_type: \"merkle_tree\", public_inputs: [1], private_inputs: [range(1; $depth)]}" >"$work/tree"
     task=(--body "$work/tree")
   fi
-  "$today/zkp-load" --url "$api" "${task[@]}" "$@"
+  "$ZKP_BIN_DIR/zkp-load" --url "$api" "${task[@]}" "$@"
 }
 prove() { # RUNS: prints the median time of a proof
-  "$today/zkp" bench groth16 --request "$work/request" --threads 1 --runs "$1" --json | jq .seconds
+  "$ZKP_BIN_DIR/zkp" bench groth16 --request "$work/request" --threads 1 --runs "$1" --json | jq .seconds
 }
-record() { jq -nc --arg figure "$version: $1" "{\$figure, value: ($2)}" >>"$work/figures"; }
+record() { jq -nc --arg figure "$1" "{\$figure, value: ($2)}" >>"$work/figures"; }
 
 # The processor time of each kind of node so far, in clock ticks: {"workers": 1234, ...}. PostgreSQL has many processes.
 ticks() {
@@ -91,8 +88,6 @@ load --print-body >"$work/request"
 echo "depth $depth: $proof_ms ms for a proof; $cores cores"
 
 start_cluster() {
-  ZKP_BIN_DIR=$today
-  if [[ $version != today ]]; then ZKP_BIN_DIR=$top/build/releases/$RELEASE/build/release/bin; fi
   scripts/cluster up >"$work/up" 2>&1 || { cat "$work/up"; exit 1; }
   ZKP_API_KEY=$(scripts/cluster key)
   export ZKP_API_KEY
@@ -101,13 +96,11 @@ start_cluster() {
 
 for round in $(seq "$rounds"); do
   echo "round $round of $rounds"
-  for version in "${versions[@]}"; do
-    start_cluster
-    measure_provers
-    measure_cluster
-    scripts/cluster down --now >/dev/null
-    find "$ZKP_CLUSTER_DIR" -mindepth 1 -delete
-  done
+  start_cluster
+  measure_provers
+  measure_cluster
+  scripts/cluster down --now >/dev/null
+  find "$ZKP_CLUSTER_DIR" -mindepth 1 -delete
 done
 jq -rs '
   def short: . * 10 | round / 10;

@@ -13,7 +13,7 @@ fi
 base=$(cd "$1" && pwd) new=$(cd "$2" && pwd) rounds=${3:-5}
 top=$(cd "$(dirname "$0")/../.." && pwd)
 source "$top/test/harness/temporary_cluster.sh"
-reserve_default_ports # earlier versions know no others
+reserve_free_ports
 temporary_cluster
 work=$cluster_scratch
 
@@ -22,7 +22,7 @@ tasks_per_second() {
   export ZKP_BIN_DIR=$1/build/release/bin
   local load=$new/build/release/bin/zkp-load
   "$1/scripts/cluster" up >"$work/up.log" || { cat "$work/up.log" >&2; return 1; }
-  ZKP_API_KEY=$("$1/scripts/cluster" key 2>/dev/null) || true # earlier versions have no keys
+  ZKP_API_KEY=$("$1/scripts/cluster" key)
   export ZKP_API_KEY
   "$load" --count 1 --rate 1 >/dev/null
   "$load" --concurrency 8 --duration 5 --json | jq .completed_per_second

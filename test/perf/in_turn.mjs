@@ -1,14 +1,12 @@
-// Runs zkp and snarkjs in turn, and compares the medians of their CPU time and peak memory. Needs GNU time.
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+// Runs programs in turn, and compares the medians of their times and peak memory. Needs GNU time.
+import { execFileSync, execSync } from "node:child_process";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
+import { scratchFolder } from "../harness/files.mjs";
+import { compileTextInto, snarkjsCommand, zkpProgram } from "../harness/programs.mjs";
 
-const here = dirname(fileURLToPath(import.meta.url));
-const modules = join(here, "../interop/node_modules");
-export const zkp = [process.env.ZKP ?? "build/release/bin/zkp"];
-export const snarkjs = [process.execPath, join(modules, "snarkjs/build/cli.cjs")];
+export const zkp = [zkpProgram];
+export const snarkjs = snarkjsCommand;
 
 /** For parseArgs. --alone leaves snarkjs out, and --folder keeps circuits and powers for the next run. */
 export const usualOptions = /** @type {const} */ ({
@@ -21,31 +19,19 @@ let folder = "";
 /** @param {string} name */
 export const file = (name) => join(folder, name);
 
-/** @type {(kept: string | undefined, work: () => void) => void} */
-export function inFolder(kept, work) {
-  folder = kept ? resolve(kept) : mkdtempSync(join(tmpdir(), "zkp-in-turn-"));
+/** Chooses the folder of file(). Without `kept`, it is a temporary one. @param {string} [kept] */
+export function useFolder(kept) {
+  folder = kept ? resolve(kept) : scratchFolder();
   mkdirSync(folder, { recursive: true });
-  try {
-    work();
-  } finally {
-    if (!kept) rmSync(folder, { recursive: true });
-  }
 }
 
-/** @type {(command: string[], cwd?: string) => string} */
-export const run = ([program, ...args], cwd) =>
-  execFileSync(program, args, { cwd, encoding: "utf8", stdio: ["ignore", "pipe", "pipe"], maxBuffer: 1 << 28 });
-
-/** @param {number} depth */
-export const merkleSource = (depth) => readFileSync(join(here, "circuits/merkle.circom"), "utf8").replace("Path(20)", `Path(${depth})`);
+/** @type {(command: string[]) => string} */
+export const run = ([program, ...args]) =>
+  execFileSync(program, args, { encoding: "utf8", stdio: ["ignore", "pipe", "pipe"], maxBuffer: 1 << 28 });
 
 /** Makes NAME.r1cs, and returns its path. @type {(name: string, source: string, ...flags: string[]) => string} */
 export function compile(name, source, ...flags) {
-  if (!existsSync(file(`${name}.r1cs`))) {
-    writeFileSync(file(`${name}.circom`), source);
-    const compiler = [process.execPath, join(modules, "circom2/cli.js")];
-    run([...compiler, file(`${name}.circom`), "--r1cs", ...flags, "-o", folder, "-l", modules], modules);
-  }
+  if (!existsSync(file(`${name}.r1cs`))) compileTextInto(folder, name, source, ...flags);
   return file(`${name}.r1cs`);
 }
 
@@ -60,34 +46,60 @@ export function knownPowers(power, ...flags) {
   return path;
 }
 
-/** @param {string[]} command */
-function measure(command) {
-  run(["/usr/bin/time", "-f", "%U %S %e %M", "-o", file("time"), ...command]);
-  const [user, system, wall, kib] = readFileSync(file("time"), "utf8").split(" ").map(Number);
-  return [user + system, wall, kib / 1024];
+/** Returns the output of a command, its CPU time and real time in milliseconds, and its peak memory. @param {string[]} command */
+export function timed(command) {
+  const begin = performance.now();
+  const output = run(["/usr/bin/time", "-f", "%U %S %M", "-o", file("time"), ...command]);
+  const ms = performance.now() - begin;
+  const [user, system, kib] = readFileSync(file("time"), "utf8").split(" ").map(Number);
+  return { output, cpuMs: 1000 * (user + system), ms, mib: kib / 1024 };
 }
+
+/** Runs a command of the shell that gets a circuit's folder, and prints the milliseconds of a proof. */
+export const timedPeer = (command, circuit) => ({
+  ms: Number(execSync(`${command} "$FOLDER"`, { env: { ...process.env, FOLDER: circuit } })),
+});
 
 /** @param {number[]} values */
 export const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1];
-/** @param {number[][]} runs */
-const medians = (runs) => runs[0].map((_, i) => median(runs.map((one) => one[i])));
-/** @param {number[]} figures */
-const described = ([cpu, wall, mib]) => `${cpu.toFixed(2)} s of CPU, ${wall.toFixed(2)} s, ${mib.toFixed(0)} MiB`;
 
 /**
- * Prints one line. `ours` and `theirs` are the arguments of the two programs.
- * @type {(title: string, ours: string[], theirs: string[], options: {rounds: string, alone: boolean}) => void}
+ * Calls the functions in turn, and in the opposite order in every other round. Each returns some figures.
+ * Returns, for the name of each function, a list of the values of each figure.
  */
-export function compare(title, ours, theirs, { rounds, alone }) {
-  /** @type {number[][][]} */
-  const [ourRuns, theirRuns] = [[], []];
+export function inTurn(rounds, programs) {
+  const entries = Object.entries(programs).filter(([, measure]) => measure);
+  const results = Object.fromEntries(entries.map(([name]) => [name, {}]));
   for (let round = 0; round < Number(rounds); round += 1) {
-    ourRuns.push(measure([...zkp, ...ours]));
-    if (!alone) theirRuns.push(measure([...snarkjs, ...theirs]));
+    for (const [name, measure] of round % 2 ? [...entries].reverse() : entries) {
+      for (const [figure, value] of Object.entries(measure())) (results[name][figure] ??= []).push(value);
+    }
   }
-  const us = medians(ourRuns);
-  if (alone) return console.log(`${title}: zkp ${described(us)}`);
-  const them = medians(theirRuns);
-  const ratios = `${(them[0] / us[0]).toFixed(1)} times the CPU time, ${(them[2] / us[2]).toFixed(1)} times the memory`;
-  console.log(`${title}: zkp ${described(us)}; snarkjs ${described(them)}; ${ratios}`);
+  return results;
 }
+
+/** The median, followed by the range. @param {number[]} values */
+export function described(values) {
+  const shown = (value) => value.toFixed(value < 100 ? 1 : 0);
+  return `${shown(median(values))} (${shown(Math.min(...values))} to ${shown(Math.max(...values))})`;
+}
+
+const LABELS = { ms: "ms", cpuMs: "ms of CPU", mib: "MiB", loadMs: "ms for loading", firstMs: "ms for the first proof" };
+
+/** Prints a line for each program of inTurn(), with the ratios of its medians to those of the first program. */
+export function report(title, results) {
+  const [[first, base]] = Object.entries(results);
+  for (const [name, figures] of Object.entries(results)) {
+    const ratio = (figure) =>
+      name !== first && base[figure] ? `, ${(median(figures[figure]) / median(base[figure])).toFixed(2)} times ${first}` : "";
+    const known = Object.keys(LABELS).filter((figure) => figures[figure]?.[0] >= 0);
+    console.log(
+      `${title}, ${name}: ${known.map((figure) => `${described(figures[figure])} ${LABELS[figure]}${ratio(figure)}`).join("; ")}`,
+    );
+  }
+  return results;
+}
+
+/** `ours` and `theirs` are the arguments of zkp and of snarkjs. */
+export const compare = (title, ours, theirs, { rounds, alone }) =>
+  report(title, inTurn(rounds, { zkp: () => timed([...zkp, ...ours]), snarkjs: !alone && (() => timed([...snarkjs, ...theirs])) }));

@@ -3,13 +3,12 @@
 //   ZKP=build/release/bin/zkp node test/perf/node.mjs [--rounds 7] [--proofs 5000] [--memory FOLDER] [FOLDER...]
 //
 // A folder has circuit.wasm, circuit.zkey, input.json, and perhaps circuit.r1cs. The default circuits are Semaphore of
-// depth 20 and SHA-256, with development keys. Shows the memory during --proofs proofs of a tiny circuit, or of --memory.
+// depth 20 and SHA-256. Shows the memory during --proofs proofs of a tiny circuit, or of --memory.
 // Then prints medians of the rounds, in which everything runs in turn, and their ratios. Needs
 // clients/js/dist/zkp.node. Run nothing else meanwhile.
 import assert from "node:assert/strict";
-import { copyFileSync, existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { basename, join } from "node:path";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { setFlagsFromString } from "node:v8";
@@ -17,10 +16,12 @@ import { runInNewContext } from "node:vm";
 
 import { groth16, prepareKey, where, zKey } from "../../clients/js/dist/node.js";
 import { product } from "../../clients/js/test/product.mjs";
-import { check, circuitPath, compileCircuit, file, here, runChecks, zkpJson, zkpOk } from "../interop/tools.mjs";
+import { interop } from "../harness/programs.mjs";
+import { check, file, runChecks, zkpJson, zkpOk } from "../interop/tools.mjs";
+import { circuitIn } from "./circuits.mjs";
 import { median } from "./in_turn.mjs";
 
-const snarkjs = createRequire(join(here, "tools.mjs"))("snarkjs");
+const snarkjs = interop("snarkjs");
 const { values: options, positionals: folders } = parseArgs({
   options: { rounds: { type: "string" }, proofs: { type: "string" }, memory: { type: "string" } },
   allowPositionals: true,
@@ -30,35 +31,6 @@ const proofs = Number(options.proofs ?? 5000);
 const RUNS = 3; // of each kind in a round
 const BURSTS = 3;
 process.env.ZKP_AUTO_PREPARE = "false"; // only one row is of a prepared key
-
-const DEFAULT_INPUTS = {
-  semaphore: {
-    secret: "123456789012345678901234567890",
-    merkleProofLength: 20,
-    merkleProofIndex: 54321,
-    merkleProofSiblings: Array.from({ length: 20 }, (_, i) => String(3n ** BigInt(130 + i))),
-    message: 1,
-    scope: 2,
-  },
-  sha256: { in: Array.from({ length: 64 }, (_, i) => Number(i % 3 === 0)) },
-};
-
-function compiled(name) {
-  const libraries = ["circomlib/circuits", "@zk-kit/binary-merkle-root.circom/src"];
-  const folderOf = (library) => realpathSync(join(here, "node_modules", library));
-  compileCircuit(circuitPath(name), "--O2", ...libraries.flatMap((library) => ["-l", folderOf(library)]));
-  zkpOk("groth16", "setup", file(`${name}.r1cs`), file(`${name}.zkey`));
-  const [wasm, zkey, r1cs] = [`${name}_js/${name}.wasm`, `${name}.zkey`, `${name}.r1cs`].map(file);
-  return { name, inputs: DEFAULT_INPUTS[name], wasm, zkey, r1cs };
-}
-
-const inFolder = (folder) => ({
-  name: basename(folder),
-  inputs: JSON.parse(readFileSync(join(folder, "input.json"), "utf8")),
-  wasm: join(folder, "circuit.wasm"),
-  zkey: join(folder, "circuit.zkey"),
-  r1cs: existsSync(join(folder, "circuit.r1cs")) ? join(folder, "circuit.r1cs") : undefined,
-});
 
 async function medianMs(runs, call) {
   const times = [];
@@ -153,8 +125,9 @@ await runChecks("node", async () => {
   // First, so that a leak cannot hide in memory that larger circuits have left free.
   const zkey = product.wasm.replace(/wasm$/, "zkey");
   const tiny = { name: "product", inputs: { x: 2, y: 5 }, wasm: product.wasm, zkey };
-  const watched = options.memory ? inFolder(options.memory) : tiny;
+  const watched = options.memory ? await circuitIn(options.memory) : tiny;
   await check(`sampled proofs of ${watched.name} are valid`, () => watchMemory(watched));
-  const circuits = folders.length > 0 ? folders.map(inFolder) : Object.keys(DEFAULT_INPUTS).map(compiled);
-  for (const circuit of circuits) await check(`snarkjs accepts proofs of ${circuit.name}`, () => measure(circuit));
+  for (const folder of folders.length > 0 ? folders : ["semaphore", "sha256"].map(file)) {
+    await check(`snarkjs accepts proofs of ${basename(folder)}`, async () => measure(await circuitIn(folder)));
+  }
 });

@@ -6,7 +6,7 @@
 // files must be equal.
 import { parseArgs } from "node:util";
 
-import { compare, file, inFolder, run, usualOptions, zkp } from "./in_turn.mjs";
+import { compare, file, run, useFolder, usualOptions, zkp } from "./in_turn.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -23,14 +23,13 @@ const commands = {
 const names = positionals.length > 0 ? positionals : ["contribute", "prepare"];
 if (!names.every((name) => name in commands)) throw new Error(`the commands are ${Object.keys(commands).join(", ")}`);
 
-inFolder(options.folder, () => {
-  const [input, ours, theirs] = ["input.ptau", "ours.ptau", "theirs.ptau"].map(file);
-  run(["rm", "-f", input]);
-  run([...zkp, "powersoftau", "new", "bn128", options.power, input]);
-  run([...zkp, "powersoftau", "contribute", input, input]);
-  for (const name of names) {
-    run(["rm", "-f", ours, theirs]);
-    compare(`${name}, 2^${options.power}`, [...commands[name](input, ours), ...limit], commands[name](input, theirs), options);
-    if (name === "prepare" && !options.alone) run(["cmp", ours, theirs]);
-  }
-});
+useFolder(options.folder);
+const [input, ours, theirs] = ["input.ptau", "ours.ptau", "theirs.ptau"].map(file);
+run(["rm", "-f", input]);
+run([...zkp, "powersoftau", "new", "bn128", options.power, input]);
+run([...zkp, "powersoftau", "contribute", input, input]);
+for (const name of names) {
+  run(["rm", "-f", ours, theirs]);
+  compare(`${name}, 2^${options.power}`, [...commands[name](input, ours), ...limit], commands[name](input, theirs), options);
+  if (name === "prepare" && !options.alone) run(["cmp", ours, theirs]);
+}

@@ -6,22 +6,18 @@
 // Prints medians of the rounds (5), in which everything runs in turn. The operators share this machine, so compare
 // their CPU times. "own" is the client's time without the time in which it waits for the operators. Run nothing else
 // meanwhile.
-import { readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { Client, provePrivately, wtns } from "../../clients/js/dist/node.js";
+import { interop } from "../harness/programs.mjs";
 import { hasBrowser, withWebsite } from "../interop/browser.mjs";
-import { proveInPage, startOperators, writeConfiguration } from "../interop/operators.mjs";
-import { circuitPath, compileCircuit, file, here, runChecks } from "../interop/tools.mjs";
+import { configureOperators, proveInPage, withOperators } from "../interop/operators.mjs";
+import { file, runChecks } from "../interop/tools.mjs";
+import { circuitIn } from "./circuits.mjs";
+import { median } from "./in_turn.mjs";
 
-const snarkjs = createRequire(join(here, "tools.mjs"))("snarkjs");
+const snarkjs = interop("snarkjs");
 const rounds = Number(process.argv[2] ?? 5);
-const circuits = {
-  squares: { change: ["Squares(1000)", "Squares(60000)"], inputs: { a: "123456789012345678901234567890", b: 11 } },
-  sha256: { change: ["Sha256(64)", "Sha256(512)"], inputs: { in: Array.from({ length: 512 }, (_, i) => (i * i) % 2) } },
-};
 
-const median = (values) => [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)];
 const cpuOf = ({ child }) => {
   const fields = readFileSync(`/proc/${child.pid}/stat`, "utf8").split(") ")[1].split(" ");
   return (Number(fields[11]) + Number(fields[12])) * 10; // ms: the kernel counts hundredths of a second
@@ -52,13 +48,9 @@ async function watch(prove) {
   }
 }
 
-async function measure(name, operators, files, page) {
-  const { change, inputs } = circuits[name];
-  writeFileSync(file(`${name}.circom`), readFileSync(circuitPath(name), "utf8").replace(...change));
-  compileCircuit(file(`${name}.circom`));
-  writeConfiguration(operators, name, inputs);
-  const config = file(`${name}_operators.json`);
-  const [wasm, zkey] = [file(`${name}_js/${name}.wasm`), file(`${name}.zkey`)];
+async function measure(name, operators, site) {
+  const { inputs, wasm, zkey, r1cs } = await circuitIn(file(name));
+  const config = configureOperators(operators, name, { wasm, zkey, r1cs });
   const witness = { type: "mem" };
   await wtns.calculate(inputs, wasm, witness);
   const [ada] = operators;
@@ -78,7 +70,7 @@ async function measure(name, operators, files, page) {
     note("Node: own, ms", inNode.own);
     note("bytes sent", inNode.bytes);
     if (hasBrowser()) {
-      const inPage = await proveInPage(name, inputs, operators, files, page, watch);
+      const inPage = await proveInPage(name, inputs, operators, site, watch);
       if (inPage.error) throw new Error(inPage.error);
       note("Chromium: total, ms", inPage.total);
       note("Chromium: own, ms", inPage.own);
@@ -90,24 +82,9 @@ async function measure(name, operators, files, page) {
   return Object.fromEntries(Object.entries(figures).map(([what, values]) => [what, Math.round(median(values))]));
 }
 
-await runChecks("private proving", async () => {
-  const script = readFileSync(join(here, "../../clients/js/dist/snarkjs.min.js"));
-  const files = { "snarkjs.min.js": script };
-  await withWebsite(files, ["none"], async (_, visit, origin) => {
-    const operators = await startOperators(origin);
-    try {
-      const table = {};
-      for (const name of Object.keys(circuits)) table[name] = await measure(name, operators, files, { visit, origin });
-      console.table(
-        Object.fromEntries(
-          Object.keys(table.squares).map((what) => [
-            what,
-            { squares: table.squares[what], sha256: table.sha256[what] },
-          ]),
-        ),
-      );
-    } finally {
-      for (const { child } of operators) child.kill();
-    }
-  });
-});
+async function measureAll(operators, site) {
+  const [squares, sha256] = [await measure("squares", operators, site), await measure("sha256", operators, site)];
+  console.table(Object.fromEntries(Object.keys(squares).map((what) => [what, { squares: squares[what], sha256: sha256[what] }])));
+}
+
+await runChecks("private proving", () => withWebsite((site) => withOperators(site.origin, (operators) => measureAll(operators, site))));

@@ -6,7 +6,8 @@
 // points. The two keys must be equal.
 import { parseArgs } from "node:util";
 
-import { compare, compile, file, inFolder, knownPowers, merkleSource, run, usualOptions, zkp } from "./in_turn.mjs";
+import { circomlib, merkleFilling, merkleSource } from "./circuits.mjs";
+import { compare, compile, file, knownPowers, run, useFolder, usualOptions, zkp } from "./in_turn.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -18,11 +19,10 @@ const limit = options["memory-mb"] ? ["--memory-mb", options["memory-mb"]] : [];
 /** How many parts with so many constraints fit into the domain. @param {number} constraints */
 const fitting = (constraints) => Math.max(1, Math.floor(2 ** power / constraints));
 /** @param {number} blocks */
-const sha256 = (blocks) =>
-  `pragma circom 2.0.0; include "circomlib/circuits/sha256/sha256.circom"; component main = Sha256(${512 * blocks - 72});`;
+const sha256 = (blocks) => circomlib("sha256/sha256", `= Sha256(${512 * blocks - 72})`);
 /** @type {Record<string, {source: string, level: string}>} */
 const circuits = {
-  merkle: { source: merkleSource(fitting(525)), level: "--O1" },
+  merkle: { source: merkleFilling(power), level: "--O1" },
   "merkle-O2": { source: merkleSource(fitting(245)), level: "--O2" },
   sha256: { source: sha256(fitting(31_700)), level: "--O1" },
 };
@@ -30,14 +30,13 @@ const circuits = {
 const names = positionals.length > 0 ? positionals : Object.keys(circuits);
 if (!names.every((name) => name in circuits)) throw new Error(`the circuits are ${Object.keys(circuits).join(", ")}`);
 
-inFolder(options.folder, () => {
-  const ptau = knownPowers(power);
-  for (const name of names) {
-    const r1cs = compile(`${name}-${power}`, circuits[name].source, circuits[name].level);
-    const constraints = run([...zkp, "r1cs", "info", r1cs]).match(/Constraints: (\d+)/)?.[1];
-    const [ourKey, theirKey] = ["ours.zkey", "theirs.zkey"].map(file);
-    const setup = ["groth16", "setup", r1cs, ptau];
-    compare(`${name}, ${constraints} constraints`, [...setup, ourKey, ...limit], [...setup, theirKey], options);
-    if (!options.alone) run(["cmp", ourKey, theirKey]);
-  }
-});
+useFolder(options.folder);
+const ptau = knownPowers(power);
+for (const name of names) {
+  const r1cs = compile(`${name}-${power}`, circuits[name].source, circuits[name].level);
+  const constraints = run([...zkp, "r1cs", "info", r1cs]).match(/Constraints: (\d+)/)?.[1];
+  const [ourKey, theirKey] = ["ours.zkey", "theirs.zkey"].map(file);
+  const setup = ["groth16", "setup", r1cs, ptau];
+  compare(`${name}, ${constraints} constraints`, [...setup, ourKey, ...limit], [...setup, theirKey], options);
+  if (!options.alone) run(["cmp", ourKey, theirKey]);
+}

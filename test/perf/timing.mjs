@@ -5,14 +5,13 @@
 // FOLDER has circuit.zkey, circuit.wasm, circuit.r1cs, inputs/typical.json and more inputs beside that. A missing folder with the
 // name message, tree or sha256 is made. `leaks` compares the times of N proofs of all inputs, and `instructions` their counts under
 // Valgrind. `speed` proves the typical inputs with each setting in turn. Its peer is that of prepared.mjs. Needs GNU time.
-import { execSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { existsSync, readdirSync } from "node:fs";
+import { basename } from "node:path";
 import { parseArgs } from "node:util";
 
 import { countInstructions, spreadInPercent } from "../harness/instructions.mjs";
-import { file, inFolder, median, run, zkp } from "./in_turn.mjs";
-import { makeCircuit } from "./timing_circuits.mjs";
+import { circuitIn } from "./circuits.mjs";
+import { file, inTurn, report, run, timed, timedPeer, useFolder, zkp } from "./in_turn.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -38,12 +37,10 @@ function optionsOf(setting) {
 }
 
 function bench(...args) {
-  const report = JSON.parse(run(["/usr/bin/time", "-f", "%M", "-o", file("memory"), ...zkp, "bench", ...args, "--json"]));
-  return {
-    ...report,
-    ms: [report.seconds].flat().map((seconds) => 1000 * seconds),
-    mib: Number(readFileSync(file("memory"), "utf8")) / 1024,
-  };
+  const { output, mib } = timed([...zkp, "bench", ...args, "--json"]);
+  const said = JSON.parse(output);
+  const times = [said.seconds].flat().map((seconds) => 1000 * seconds);
+  return { ...said, times, ms: times[0], mib, loadMs: 1000 * said.load_seconds, firstMs: 1000 * said.first_proof_seconds };
 }
 
 const named = (numbers) =>
@@ -54,7 +51,7 @@ const named = (numbers) =>
 function leaks(say) {
   const runs = String(Math.ceil(Number(options.proofs) / inputs().length));
   for (const setting of settings) {
-    const { ms, t, interquartile_spread: noise } = bench("timing", ...circuit(), ...inputs(), "--runs", runs, ...optionsOf(setting));
+    const { times: ms, t, interquartile_spread: noise } = bench("timing", ...circuit(), ...inputs(), "--runs", runs, ...optionsOf(setting));
     say(
       setting,
       `${spreadInPercent(ms).toFixed(2)} %, t = ${t?.toFixed(1)}; ${named(ms)} ms, quartiles ${(100 * noise).toFixed(1)} % apart`,
@@ -69,34 +66,20 @@ function instructions(say) {
   }
 }
 
-function speed(say) {
+function speed() {
   const [[zkey, wasm], typical, wtns] = [circuit(), file("inputs/typical.json"), file("witness.wtns")];
   run([...zkp, "wtns", "calculate", wasm, typical, wtns]);
   const programs = settings.map((setting) => [setting, () => bench("timing", zkey, wasm, typical, "--runs", "3", ...optionsOf(setting))]);
   programs.push(["uniform-key-alone", () => bench("groth16", zkey, wtns, "--runs", "3", "--timing", "uniform")]);
-  const env = { ...process.env, FOLDER: file(".") };
-  if (options.peer) programs.unshift(["peer", () => ({ ms: [Number(execSync(`${options.peer} "$FOLDER"`, { env }))] })]);
-  const rounds = Array.from({ length: Number(options.rounds) }, () => programs.map(([, measure]) => measure()));
-  const timesOf = (i) => rounds.map((round) => round[i].ms[0]);
-  programs.forEach(([name], i) => {
-    const times = timesOf(i);
-    const [mib, load, first] = ["mib", "load_seconds", "first_proof_seconds"].map((member) =>
-      median(rounds.map((round) => round[i][member])),
-    );
-    const parts = [
-      `${median(times).toFixed(1)} ms (${Math.min(...times).toFixed(1)} to ${Math.max(...times).toFixed(1)})`,
-      `${programs[0][0]} takes ${(median(timesOf(0)) / median(times)).toFixed(2)} times as long`,
-      mib && `${mib.toFixed(0)} MiB`,
-      load && `loading ${(1000 * load).toFixed(0)} ms, first proof ${(1000 * first).toFixed(0)} ms`,
-    ];
-    say(name, parts.filter(Boolean).join(", "));
-  });
+  const peer = options.peer && (() => timedPeer(options.peer, file(".")));
+  report(basename(file(".")), inTurn(options.rounds, { peer, ...Object.fromEntries(programs) }));
 }
 
 const [mode, ...folders] = positionals;
 const measure = { leaks, instructions, speed }[mode];
 if (!measure) throw new Error("the first argument must be leaks, instructions or speed");
 for (const folder of folders) {
-  if (!existsSync(join(folder, "circuit.zkey"))) await makeCircuit(basename(folder), folder);
-  inFolder(folder, () => measure((setting, text) => console.log(`${basename(folder)}, ${setting}: ${text}`)));
+  useFolder(folder);
+  const { name } = await circuitIn(file("."));
+  measure((setting, text) => console.log(`${name}, ${setting}: ${text}`));
 }

@@ -6,19 +6,17 @@
 // process; the others are medians of RUNS further ones.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import path from "node:path";
+import { interop } from "../harness/programs.mjs";
+import { median } from "./in_turn.mjs";
 
-const require = createRequire(new URL("../interop/", import.meta.url));
-const buildCalculator = require("circom_runtime").WitnessCalculatorBuilder;
+const buildCalculator = interop("circom_runtime").WitnessCalculatorBuilder;
 
 const [zkp, runs, ...folders] = process.argv.slice(2);
 if (folders.length === 0) {
   console.error("usage: node test/perf/witness.mjs ZKP RUNS FOLDER...");
   process.exit(2);
 }
-
-const median = (values) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)];
 
 async function measureNode(wasm, input) {
   const times = [];

@@ -2,11 +2,12 @@
 // snarkjs. An EVM runs the contracts.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 
+import { testdata } from "../harness/files.mjs";
+import { assertSnarkjsAccepts, interop } from "../harness/programs.mjs";
 import { compile, deploy, wordsOf } from "../interop/evm.mjs";
-import { assertSnarkjsAccepts, interop, Project, testdata } from "./project.mjs";
+import { Project } from "./project.mjs";
 
 const snarkjs = "node_modules/.bin/snarkjs";
 const circomkit = "node_modules/.bin/circomkit";
@@ -20,7 +21,7 @@ test("circomkit", async (t) => {
 
   project.write({
     "../bin/circom": `#!/bin/sh\nexec node "${interop.resolve("circom2/cli.js")}" "$@"\n`,
-    "circuits/product.circom": readFileSync(join(testdata, "product.circom"), "utf8").replace(/component main.*/, ""),
+    "circuits/product.circom": readFileSync(testdata("product.circom"), "utf8").replace(/component main.*/, ""),
     "circuits.json": { product: { file: "product", template: "Product" } },
     "inputs/product/one.json": { x: 3, y: 5 },
   });

@@ -7,12 +7,14 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { jsonIn, testdata, top } from "../harness/files.mjs";
+import { assertSnarkjsAccepts, compileInto, realSnarkjs } from "../harness/programs.mjs";
 import ejs from "../interop/node_modules/ejs/lib/ejs.js";
-import { projectWith, SPEC, unpack, zkpNetwork } from "./layout.mjs";
-import { assertSnarkjsAccepts, realSnarkjs, testdata, top } from "./project.mjs";
+import { check, library, projectWith, SPEC, unpack, zkpNetwork } from "./layout.mjs";
 
 const snarkjs = "node node_modules/snarkjs/dist/cjs/cli.cjs";
 
+const USES_SNARKJS = { dependencies: { snarkjs: "^0.7.0" } };
 const standIn = (name, script) => ({
   [`node_modules/${name}/package.json`]: { name: "snarkjs", version: "0.7.0", bin: { snarkjs: "run.js" } },
   [`node_modules/${name}/run.js`]: script,
@@ -22,8 +24,8 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   const project = projectWith(t, ["snarkjs"], { "input.json": { x: 3, y: 5 } });
   unpack(project, RegExp(`^zkp-network-linux-${process.arch}`), `@zkp-network/linux-${process.arch}`);
   project.copyCircuit();
-  for (const name of ["product.circom", "product.ptau", "product_0000.zkey"]) {
-    cpSync(join(testdata, name), project.path(name));
+  for (const name of ["product.ptau", "product_0000.zkey"]) {
+    cpSync(testdata(name), project.path(name));
   }
 
   for (const path of ["dist/cjs/cli.cjs", "cli.js", "build/cli.cjs"]) {
@@ -33,7 +35,7 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   await project.run(`${snarkjs} zkey verify product.r1cs product.ptau product_0000.zkey`);
   assert.match((await project.run(`${snarkjs} groth16 prove product.zkey absent.wtns`, 1)).stdout, /absent\.wtns/);
 
-  await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --r1cs --wasm --prime goldilocks`);
+  compileInto(project.folder, testdata("product.circom"), "--prime", "goldilocks");
   const lacking = await project.run(`${snarkjs} wtns calculate product_js/product.wasm input.json`, 1);
   assert.match(lacking.stdout, /Goldilocks/);
   assert.match(lacking.stderr, /install snarkjs-original@npm:snarkjs/);
@@ -42,7 +44,7 @@ test("the command snarkjs runs zkp, and the real snarkjs for other curves", asyn
   const { stdout, stderr } = await project.run(`${snarkjs} wtns calculate product_js/product.wasm input.json other.wtns`);
   assert.deepEqual([stdout, stderr, project.read("other.wtns").slice(0, 4)], ["", "", "wtns"]);
   assert.equal(statSync(project.path("other.wtns")).mode & 0o777, 0o600);
-  const mixed = await project.run(`${snarkjs} groth16 prove product.zkey ${join(testdata, "bls12381/product.wtns")}`, 1);
+  const mixed = await project.run(`${snarkjs} groth16 prove product.zkey ${testdata("bls12381/product.wtns")}`, 1);
   assert.match(mixed.stdout, /BLS12-381, want BN254/, "snarkjs cannot help with a mixture of curves");
   project.write({ "public.json": ["1"] });
   const refused = await project.run(`${snarkjs} groth16 verify`, 1);
@@ -85,7 +87,6 @@ test("the real snarkjs is found where only the application sees it", async (t) =
 
 test("check finds who is not replaced, and copies", async (t) => {
   const minified = readFileSync(join(realSnarkjs, "build/snarkjs.min.js"), "utf8");
-  const library = (name, more) => ({ [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...more } });
   const project = projectWith(t, ["snarkjs", "zkp-network"], {
     "package.json": { dependencies: { "zkp-network": SPEC, snarkjs: SPEC, nests: "1", inlines: "1" }, overrides: { snarkjs: "$snarkjs" } },
     "package-lock.json": { packages: {} },
@@ -95,8 +96,7 @@ test("check finds who is not replaced, and copies", async (t) => {
     "node_modules/inlines/dist/all.mjs": minified,
   });
   project.env.ZKP_URL = "http://localhost"; // It moves no proof to a server.
-  const check = async (status) => JSON.parse((await project.run(`${zkpNetwork} check --json`, status)).stdout);
-  const report = await check(1);
+  const report = await check(project, 1);
   assert.deepEqual(report.importers[1], { package: "nests@1.0.0", gets: "snarkjs@0.7.0", replaced: false });
   assert.deepEqual(report.steps, ["npm install"]);
   assert.deepEqual(report.copies, [{ package: "inlines@1.0.0", files: ["dist/all.mjs"] }]);
@@ -104,11 +104,11 @@ test("check finds who is not replaced, and copies", async (t) => {
 
   // What a package has in its own tarball, no installation replaces.
   project.write(library("nests", { dependencies: { snarkjs: "0.7.0" }, bundleDependencies: ["snarkjs"] }));
-  assert.deepEqual((await check(3)).copies[0], { package: "nests@1.0.0", files: ["node_modules/snarkjs"] });
+  assert.deepEqual((await check(project, 3)).copies[0], { package: "nests@1.0.0", files: ["node_modules/snarkjs"] });
 
   await project.run("rm -r node_modules/{nests/node_modules,inlines/dist}");
   cpSync(project.path("node_modules/snarkjs/build"), project.path("public"), { recursive: true }); // Ours is no copy.
-  const { proofs } = await check(0);
+  const { proofs } = await check(project, 0);
   assert.equal(proofs.place, "wasm");
   assert.match(proofs.why, /^in WebAssembly.* Not by the addon: .*@zkp-network\/linux/);
 
@@ -116,26 +116,22 @@ test("check finds who is not replaced, and copies", async (t) => {
   const prover = minified.replaceAll(/QAP AB|Reading Coeffs/g, "");
   const errors = '["Invalid witness length. Circuit: ", "Curve of the witness does not match the curve of the proving key"]';
   project.write({ "node_modules/inlines/quiet.js": prover, "node_modules/inlines/errors.js": errors });
-  assert.deepEqual((await check(3)).copies, [{ package: "inlines@1.0.0", files: ["quiet.js"] }]);
+  assert.deepEqual((await check(project, 3)).copies, [{ package: "inlines@1.0.0", files: ["quiet.js"] }]);
 
   project.write({ "package.json": { dependencies: { nests: "1" } } });
-  assert.match((await check(1)).steps[0], /^add zkp-network/);
+  assert.match((await check(project, 1)).steps[0], /^add zkp-network/);
   project.write({ "package.json": { dependencies: { "zkp-network": SPEC } } });
-  assert.deepEqual((await check(0)).steps, [], "nothing uses snarkjs");
+  assert.deepEqual((await check(project, 0)).steps, [], "nothing uses snarkjs");
 });
 
 test("switch and check name the packages that probably need a variable", async (t) => {
-  const library = (name, text) => ({
-    [`node_modules/${name}/package.json`]: { name, version: "1.0.0", dependencies: { snarkjs: "^0.7.0" } },
-    [`node_modules/${name}/index.js`]: text,
-  });
   const project = projectWith(t, ["snarkjs", "zkp-network"], {
     "package.json": { dependencies: { "zkp-network": SPEC, lazy: "1", careful: "1", hashes: "1", shifts: "1" } },
     "package-lock.json": { packages: {} },
-    ...library("lazy", "zKey.newZKey(a, b, c); zKey.beacon(c, d);"),
-    ...library("careful", "zKey.newZKey(a, b, c); zKey.contribute(c, d);"),
-    ...library("hashes", "groth16.fullProve({ x: keccak256(m) });"),
-    ...library("shifts", "groth16.fullProve({ x: BigInt(keccak256(m)) >> 8n });"),
+    ...library("lazy", USES_SNARKJS, "zKey.newZKey(a, b, c); zKey.beacon(c, d);"),
+    ...library("careful", USES_SNARKJS, "zKey.newZKey(a, b, c); zKey.contribute(c, d);"),
+    ...library("hashes", USES_SNARKJS, "groth16.fullProve({ x: keccak256(m) });"),
+    ...library("shifts", USES_SNARKJS, "groth16.fullProve({ x: BigInt(keccak256(m)) >> 8n });"),
   });
   for (const command of ["switch", "check"]) {
     const { stdout } = await project.run(`${zkpNetwork} ${command}`);
@@ -303,7 +299,7 @@ test("the templates are where tools look for those of snarkjs", (t) => {
       const system = /verifier_(\w+)/.exec(name)[1];
       const keyName = `${system === "groth16" ? "" : `${system}_`}verification_key.json`;
       for (const curve of system === "fflonk" ? [""] : ["", "bls12381"]) {
-        const key = JSON.parse(readFileSync(join(testdata, curve, keyName), "utf8"));
+        const key = jsonIn(testdata(keyName, curve));
         const source = join(top, "api/solidity", `verifier_${system}${curve && `_${curve}`}.sol.ejs`);
         const [shipped, own] = [join(folder, "templates", name), source].map((path) => ejs.render(readFileSync(path, "utf8"), key));
         assert.equal(shipped, own);

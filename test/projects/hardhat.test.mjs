@@ -4,7 +4,9 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 
-import { interop, Project, realSnarkjs, top } from "./project.mjs";
+import { top } from "../harness/files.mjs";
+import { interop, realSnarkjs } from "../harness/programs.mjs";
+import { Project } from "./project.mjs";
 
 // With CI set, Hardhat sends no telemetry and looks for no news. Without contracts, it downloads no compiler.
 const hardhat = "CI=true node_modules/.bin/hardhat";

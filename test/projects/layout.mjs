@@ -22,3 +22,11 @@ export function projectWith(t, names, files = {}) {
   project.write(files);
   return project;
 }
+
+/** The files of an installed library. */
+export const library = (name, manifest, code = "") => ({
+  [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...manifest },
+  [`node_modules/${name}/index.js`]: code,
+});
+
+export const check = async (project, status) => JSON.parse((await project.run(`${zkpNetwork} check --json`, status)).stdout);

@@ -5,7 +5,9 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { assertSnarkjsAccepts, Project, top } from "./project.mjs";
+import { top } from "../harness/files.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
+import { Project } from "./project.mjs";
 
 const LIBRARIES = ["@solarity/zkit", "circomkit", "maci-circuits", "@iden3/js-jwz", "@semaphore-protocol/proof"];
 

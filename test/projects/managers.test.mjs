@@ -6,7 +6,9 @@ import { appendFileSync, cpSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 
-import { assertSnarkjsAccepts, MANAGERS, packages, Project, realSnarkjs, testdata } from "./project.mjs";
+import { testdata } from "../harness/files.mjs";
+import { assertSnarkjsAccepts, compileInto } from "../harness/programs.mjs";
+import { MANAGERS, packages, Project } from "./project.mjs";
 import { startRegistry } from "./registry.mjs";
 
 const isThorough = process.env.ZKP_MANAGERS === "all";
@@ -105,9 +107,8 @@ async function withWorkspaces(t, manager) {
   for (const command of commands) await assertReplaced(project, command, /needs snarkjs/);
   await project.run(`${exec} snarkjs groth16 prove product.zkey product.wtns`);
   await assertSnarkjsAccepts(project.readProof());
-  cpSync(join(testdata, "product.circom"), project.path("product.circom"));
   project.write({ "input.json": { x: 3, y: 5 } });
-  await project.run(`node ${join(realSnarkjs, "../circom2/cli.js")} product.circom --wasm --prime goldilocks`);
+  compileInto(project.folder, testdata("product.circom"), "--prime", "goldilocks");
   const ofOtherPrime = `${exec} snarkjs wtns calculate product_js/product.wasm input.json other.wtns`;
   assert.match((await project.run(ofOtherPrime, 1)).stderr, /snarkjs-original@npm:snarkjs/);
 

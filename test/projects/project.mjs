@@ -3,31 +3,17 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { after } from "node:test";
-import { fileURLToPath } from "node:url";
 
-import { writeFiles } from "./registry.mjs";
+import { testdata, top, writeFiles } from "../harness/files.mjs";
+import { endCurves } from "../harness/programs.mjs";
 
-export const top = fileURLToPath(new URL("../..", import.meta.url));
-export const testdata = join(top, "test/data");
 /** The folder that packaging/build has written. */
 export const packages = resolve(process.env.ZKP_PACKAGES ?? join(top, "build/packages"));
 
-export const interop = createRequire(join(top, "test/interop/package.json"));
-export const realSnarkjs = join(dirname(interop.resolve("snarkjs")), "..");
-
-// Two first calls of snarkjs at once would each start threads, and those of one would keep the process alive.
-let curve;
-after(async () => (await curve)?.terminate());
-
-export async function assertSnarkjsAccepts({ proof, publicSignals }, keyFile = join(testdata, "verification_key.json")) {
-  const key = JSON.parse(readFileSync(keyFile));
-  await (curve ??= interop("snarkjs").curves.getCurveFromName("bn128"));
-  assert.equal(await interop("snarkjs")[key.protocol].verify(key, publicSignals, proof), true);
-}
+after(endCurves);
 
 const installed = (path) => join(top, "test/projects/node_modules", path);
 const npm = (folder) => ({
@@ -141,7 +127,7 @@ export class Project {
   readProof = () => ({ proof: JSON.parse(this.read("proof.json")), publicSignals: JSON.parse(this.read("public.json")) });
   copyCircuit() {
     for (const name of ["product.wasm", "product.zkey", "product.wtns", "product.r1cs", "verification_key.json"]) {
-      cpSync(join(testdata, name), this.path(name));
+      cpSync(testdata(name), this.path(name));
     }
   }
 

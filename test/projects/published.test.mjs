@@ -5,7 +5,9 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { assertSnarkjsAccepts, packages, Project, top } from "./project.mjs";
+import { top } from "../harness/files.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
+import { packages, Project } from "./project.mjs";
 
 const isGit = process.env.ZKP_SOURCE === "git";
 const tarballs = join(packages, `zkp-network-{linux-${process.arch}-,}[0-9]*.tgz`);

@@ -2,26 +2,14 @@
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-
-/** Writes { path: text, or what becomes JSON } below the folder. */
-export function writeFiles(folder, files) {
-  for (const [name, content] of Object.entries(files)) {
-    const text = typeof content === "string" ? content : `${JSON.stringify(content, null, 2)}\n`;
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), text, { mode: text.startsWith("#!") ? 0o755 : 0o644 });
-  }
-}
+import { join } from "node:path";
+import { scratchFolder, writeFiles } from "../harness/files.mjs";
 
 function pack(files) {
-  const folder = mkdtempSync(join(tmpdir(), "zkp-package-"));
+  const folder = scratchFolder();
   writeFiles(join(folder, "package"), files);
-  const tarball = execFileSync("tar", ["-cz", "package"], { cwd: folder });
-  rmSync(folder, { recursive: true });
-  return tarball;
+  return execFileSync("tar", ["-cz", "package"], { cwd: folder });
 }
 
 export async function startRegistry() {

@@ -3,22 +3,17 @@ import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { test } from "node:test";
 
-import { projectWith, SPEC, zkpNetwork } from "./layout.mjs";
+import { check, library, projectWith, SPEC, zkpNetwork } from "./layout.mjs";
 
 const USES_PLONK = 'require("snarkjs").plonk';
 const NPM_LOCK = { "package-lock.json": { packages: {} } };
 
-const library = (name, manifest, code = "") => ({
-  [`node_modules/${name}/package.json`]: { name, version: "1.0.0", ...manifest },
-  [`node_modules/${name}/index.js`]: code,
-});
 const asksFor = (snarkjs) => ({ dependencies: { snarkjs } });
 const snarkjs = (version, above = "") => ({ [`${above}node_modules/snarkjs/package.json`]: { name: "snarkjs", version } });
 const manifestWith = (dependencies, more) => ({ dependencies: { "zkp-network": SPEC, ...dependencies }, ...more });
 const manifestOf = (project) => JSON.parse(project.read("package.json"));
 
 const change = (project, options = "", status = 0) => project.run(`${zkpNetwork} switch ${options}`, status);
-const check = async (project, status) => JSON.parse((await project.run(`${zkpNetwork} check --json`, status)).stdout);
 
 test("switch stops if code needs its old snarkjs and no override can leave it that", async (t) => {
   const brings = library("brings", asksFor("0.5.0"));

@@ -2,7 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { assertSnarkjsAccepts, Project } from "./project.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
+import { Project } from "./project.mjs";
 
 const APPLICATION = `
   const hash = require("circomlib").mimc7.hash(1, 2).toString();

@@ -1,12 +1,11 @@
 // Random edits of random layouts of pnpm-workspace.yaml. ZKP_SEED is the first seed, and ZKP_CASES their number.
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { top } from "./project.mjs";
+import { scratchFolder, top } from "../harness/files.mjs";
 
 const client = createRequire(join(top, "clients/js/package.json"));
 const parse = (text) => client("yaml").parse(text, { merge: true });
@@ -61,9 +60,8 @@ function layoutOf(pick) {
   return { text: pick("", "", "\uFEFF") + text.replaceAll("\n", pick("\n", "\r\n")), isShared };
 }
 
-test("an edit of YAML gives the wanted data and keeps the comments, unless an alias forbids it", (t) => {
-  const folder = mkdtempSync(join(tmpdir(), "zkp-yaml-"));
-  t.after(() => rmSync(folder, { recursive: true }));
+test("an edit of YAML gives the wanted data and keeps the comments, unless an alias forbids it", () => {
+  const folder = scratchFolder();
   const [outfile, path] = [join(folder, "module.cjs"), join(folder, "pnpm-workspace.yaml")];
   const entryPoints = [join(top, "clients/js/src/cli/project/yaml_file.ts")];
   client("esbuild").buildSync({ entryPoints, bundle: true, platform: "node", outfile });

@@ -1,9 +1,9 @@
 // The test vectors of EIP-2537, as go-ethereum ships them. `scripts/ci interop vectors` downloads them. We do not map to curves.
 import { strict as assert } from "node:assert";
 import { join } from "node:path";
+import { jsonIn, testdata } from "../harness/files.mjs";
 import { R } from "../interop/bls12_381/curve.mjs";
-import { check, runChecks, skip } from "../interop/tools.mjs";
-import { jsonIn, reportOf, saved, testdata } from "../interop/verdicts/files.mjs";
+import { check, reportOf, runChecks, saved, skip } from "../interop/tools.mjs";
 import { compare } from "../noble/calculator.mjs";
 
 // The input of each operation repeats these types.

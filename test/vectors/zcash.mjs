@@ -3,8 +3,8 @@
 import { strict as assert } from "node:assert";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { check, file, runChecks, skip, zkp, zkpOk } from "../interop/tools.mjs";
-import { jsonIn, saved, testdata } from "../interop/verdicts/files.mjs";
+import { jsonIn, testdata } from "../harness/files.mjs";
+import { check, file, runChecks, saved, skip, zkp, zkpOk } from "../interop/tools.mjs";
 
 const COUNT = 1000;
 const [COMPRESSED, INFINITY, LARGER_Y] = [0x80, 0x40, 0x20];

@@ -1,25 +1,21 @@
 // Bundlers build an application for browsers and for Node, with and without snarkjs. test/browsers proves with such builds.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { after, test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { chmodSync, cpSync, readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
 
 import { build as esbuild } from "esbuild";
 import webpack from "webpack";
 
-import { scratchFolder, withAddon, withWasm } from "./native.mjs";
+import { scratchFolder, top, writeFiles } from "../../../test/harness/files.mjs";
+import { whyNoVite } from "../../../test/harness/programs.mjs";
+import { withAddon, withWasm } from "./native.mjs";
 import { product } from "./product.mjs";
 
-const folder = mkdtempSync(join(tmpdir(), "zkp-bundlers-"));
-after(() => rmSync(folder, { recursive: true }));
-
-function write(name, text, options) {
-  mkdirSync(dirname(join(folder, name)), { recursive: true });
-  writeFileSync(join(folder, name), text, options);
-}
+const folder = scratchFolder();
+const write = (name, text) => writeFiles(folder, { [name]: text });
 write(
   "application.js",
   `import { groth16, powersOfTau, where } from "zkp-network";
@@ -37,23 +33,19 @@ for (const name of ["package.json", "dist"]) {
 // Bundlers must not read the program.
 const native = `node_modules/@zkp-network/${process.platform}-${process.arch}`;
 write(`${native}/package.json`, "{}");
-write(`${native}/bin/zkp`, "\x7fELF", { mode: 0o755 });
+write(`${native}/bin/zkp`, "\x7fELF");
+chmodSync(join(folder, native, "bin/zkp"), 0o755);
 
 async function withWebpack(target) {
   // The build for browsers runs in Node here, where webpack finds no address of a page.
   const entry = { main: { import: application, baseUri: "file:///" } };
   const output = { path: join(folder, `webpack-${target}`), filename: "out.cjs", asyncChunks: false, publicPath: "" };
-  const stats = await new Promise((resolve, reject) => {
-    const optimization = { minimize: false }; // takes most of the time
-    const options = { mode: "production", context: folder, entry, target, output, optimization };
-    webpack(options, (error, stats) => (error ? reject(error) : resolve(stats)));
-  });
+  const optimization = { minimize: false }; // takes most of the time
+  const stats = await promisify(webpack)({ mode: "production", context: folder, entry, target, output, optimization });
   assert.equal(stats.toString("errors-only"), "");
   assert.doesNotMatch(stats.toString("errors-warnings"), /Module not found/);
   return join(output.path, output.filename);
 }
-const [major, minor] = process.versions.node.split(".").map(Number);
-const viteRuns = major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
 async function withVite() {
   const { build: vite } = await import("vite");
   const outDir = join(folder, "vite");
@@ -88,7 +80,7 @@ const withoutWasm = ["--require", join(folder, "without_wasm.cjs")];
 
 for (const [name, build] of Object.entries(builds)) {
   const inBrowser = name.endsWith("browsers");
-  const skip = name.startsWith("vite") && !viteRuns && "Vite needs Node 20.19 or 22.12";
+  const skip = name.startsWith("vite") && whyNoVite;
   test(name, { skip }, async (t) => {
     const bundle = await build();
     const place = inBrowser || withAddon.skip ? "nowhere" : "native";
@@ -114,7 +106,7 @@ for (const [name, build] of Object.entries(builds)) {
 
 // test/frameworks does this with more bundlers and libraries, and in pages.
 test("a bundle for Node lends the curve of its ffjavascript, whenever that is loaded", withWasm, async (t) => {
-  const nodePaths = [fileURLToPath(new URL("../../../test/interop/node_modules", import.meta.url))];
+  const nodePaths = [join(top, "test/interop/node_modules")];
   const uses = {
     "terminate()": ['import "ffjavascript";', "console.log(globalThis.curve_bn128.name === 'bn128');"],
     "a group": [

@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 
-import { program, runScript, testdata, withAddon, withProgram, withWasm } from "./native.mjs";
+import { testdata } from "../../../test/harness/files.mjs";
+import { program, PROVERS, succeeding, withProgram } from "./native.mjs";
 
 const filesIn = (folder) => ["verification_key", "proof", "public"].map((name) => testdata(`${folder}${name}.json`));
 
@@ -15,15 +16,10 @@ function resultOf(body, folder, env) {
     const blame = (promise) => promise.then(() => "accepted", ({ reason, subject }) => [reason, subject].join(" ").trim());
     const inHex = (_, value) => (value instanceof Uint8Array ? Buffer.from(value).toString("hex") : value);
     console.log(JSON.stringify(${body}, inHex));`;
-  const { status, stdout, stderr } = runScript(script, { env });
-  assert.equal(status, 0, stderr);
-  return JSON.parse(stdout);
+  return JSON.parse(succeeding(script, { env }).stdout);
 }
 
-for (const [prover, needs, env] of [
-  ["the addon", withAddon, {}],
-  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
-]) {
+for (const [prover, needs, env] of PROVERS) {
   test(`exportFor with ${prover} agrees with zkp export`, { skip: needs.skip || withProgram.skip }, () => {
     for (const [target, folder] of [
       ["solana", ""],

@@ -1,17 +1,16 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, afterEach, test } from "node:test";
+import { afterEach, test } from "node:test";
 
+import { digestOf, R, scratchFolder } from "../../../test/harness/files.mjs";
+import { eventually } from "../../../test/harness/network.mjs";
 import { completed, problem, startServer, task } from "./server.mjs";
 
-const scratch = mkdtempSync(join(tmpdir(), "zkp-client-"));
+const scratch = scratchFolder();
 const { Client, ZkpError, configure, groth16 } = await import("../dist/node.js");
-after(() => rmSync(scratch, { recursive: true }));
 
 let server;
 afterEach(() => server?.stop());
@@ -19,9 +18,7 @@ const start = async (behave) => {
   server = await startServer(behave);
   return new Client({ url: server.url, key: "zkp_1_2" });
 };
-const requests = async (count) => {
-  while (server.requests.length < count) await new Promise((resolve) => setTimeout(resolve, 5));
-};
+const requests = (count) => eventually(() => server.requests.length >= count);
 
 test("submits inputs as decimals, which it does not reduce, and waits for the proof", async () => {
   const client = await start(({ method }) =>
@@ -61,11 +58,10 @@ test("reads a number that is an array of limbs, as in JSBI, and refuses a Buffer
 
 test("reduces the inputs of a built-in circuit, which would hash a negative number", async () => {
   const client = await start(() => ({ body: completed }));
-  const r = 21888242871839275222246405745257275088548364400416034343698204186575808495617n;
   const warnings = [];
-  await assert.rejects(client.prove("addition", { a: -1, b: [r + 2n] }), { reason: "wrong_input" });
-  await client.prove("addition", { a: -1, b: [r + 2n] }, { reduceInputs: true, onWarning: (text) => warnings.push(text) });
-  assert.deepEqual(JSON.parse(server.requests[0].body).inputs, { a: String(r - 1n), b: ["2"] });
+  await assert.rejects(client.prove("addition", { a: -1, b: [R + 2n] }), { reason: "wrong_input" });
+  await client.prove("addition", { a: -1, b: [R + 2n] }, { reduceInputs: true, onWarning: (text) => warnings.push(text) });
+  assert.deepEqual(JSON.parse(server.requests[0].body).inputs, { a: String(R - 1n), b: ["2"] });
   assert.match(warnings.join(), /^the input 'b' has a value outside the field/);
 });
 
@@ -102,7 +98,6 @@ test("import and require() have the same settings", async () => {
 test("finds the circuit by the SHA-256 of the key, as it is now", async () => {
   const { url } = await start(() => ({ body: completed }));
   const key = join(scratch, "circuit.zkey");
-  const digest = (text) => `sha256:${createHash("sha256").update(text).digest("hex")}`;
   configure({ url });
   for (const text of ["first", "first", "another"]) {
     writeFileSync(key, text);
@@ -112,7 +107,7 @@ test("finds the circuit by the SHA-256 of the key, as it is now", async () => {
   configure({});
   assert.deepEqual(
     server.requests.filter(({ body }) => body).map(({ body }) => JSON.parse(body).circuit_type),
-    [digest("first"), digest("first"), digest("another")],
+    [digestOf("first"), digestOf("first"), digestOf("another")],
   );
 });
 

@@ -5,8 +5,9 @@ import { appendFileSync, cpSync, mkdirSync, readdirSync, readFileSync, truncateS
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
 import { powersOfTau, provePrivately, r1cs, wtns, zKey } from "../dist/node.js";
-import { dist, program, runScript, scratchFolder, testdata, verificationKey, withProgram, withWasm, zkey } from "./native.mjs";
+import { dist, program, runScript, verificationKey, withProgram, withWasm, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 
 const folder = scratchFolder();

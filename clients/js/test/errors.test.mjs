@@ -4,7 +4,8 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { inProcess, program, runScript, scratchFolder, testdata, withAddon, withProgram, withWasm } from "./native.mjs";
+import { brokenWitness, scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { inProcess, program, succeeding, withAddon, withProgram, withWasm } from "./native.mjs";
 
 const scratch = scratchFolder();
 
@@ -18,9 +19,7 @@ function folderNamed(name) {
   for (const file of ["weigh.wasm", "weigh.r1cs", "weigh.sym", "choose-0.5.46.wasm"]) {
     copyFileSync(testdata(`programs/${file}`), join(folder, file));
   }
-  const witness = readFileSync(testdata("product.wtns"));
-  witness[witness.length - 32] ^= 1;
-  writeFileSync(join(folder, "wrong.wtns"), witness);
+  writeFileSync(join(folder, "wrong.wtns"), brokenWitness(testdata("product.wtns")));
   writeFileSync(join(folder, "page"), "<html>");
   writeFileSync(join(folder, "short.zkey"), readFileSync(testdata("product.zkey")).subarray(0, 600));
   return folder;
@@ -38,9 +37,7 @@ function outcomesOf(calls, folder, env) {
       outcomes.push(await call().catch(({ reason, subject, message }) => ({ reason, subject, message })));
     }
     print(JSON.stringify(outcomes));`;
-  const { status, stdout, stderr } = runScript(script, { env });
-  assert.equal(status, 0, stderr);
-  return JSON.parse(stdout);
+  return JSON.parse(succeeding(script, { env }).stdout);
 }
 
 function assertOutcomes(calls, folder, env) {

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-import { dist, program, scratchFolder, testdata, withProgram, withWasm, zkey } from "./native.mjs";
+import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { dist, program, withProgram, withWasm, zkey } from "./native.mjs";
 
 const script = join(dist, "cjs/zkp.cjs");
 const folder = scratchFolder();

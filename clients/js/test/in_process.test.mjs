@@ -5,9 +5,11 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
 
+import { brokenWitness, R, scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { endCurves, interop } from "../../../test/harness/programs.mjs";
 import * as zkp from "../dist/node.js";
-import { inProcess, interop, otherKey, scratchFolder, slowWasm, testdata, verificationKey, zkey } from "./native.mjs";
-import { ORDER, product } from "./product.mjs";
+import { inProcess, otherKey, slowWasm, verificationKey, zkey } from "./native.mjs";
+import { product } from "./product.mjs";
 
 const { groth16, wtns, zKey } = zkp;
 const snarkjs = interop("snarkjs");
@@ -15,7 +17,7 @@ const folder = scratchFolder();
 const { wasm, zkeyBytes } = product;
 const key = JSON.parse(verificationKey);
 const inputs = { x: 2, y: 5 };
-after(() => globalThis.curve_bn128?.terminate());
+after(endCurves);
 
 async function usesProductKey(file) {
   const { proof, publicSignals } = await groth16.fullProve(inputs, wasm, file);
@@ -68,7 +70,7 @@ test("a wrong point of a key is an error only if a well-formed proof uses it", i
     assert.equal(await groth16.verify(damaged, ["0x0"], proof, null, { lenient: true }), true);
     assert.equal(await groth16.verify(damaged, [0], { ...proof, pi_c: proof.pi_a }), false);
     await assert.rejects(groth16.verify(damaged, [1], proof), { code: "native", message: /IC\/1/ });
-    assert.equal(await groth16.verify(damaged, [ORDER], proof), false);
+    assert.equal(await groth16.verify(damaged, [R], proof), false);
     for (const malformed of [{ pi_a: wrong }, { pi_b: wrong }, { pi_c: wrong }, { pi_a: [0, 1, 0] }]) {
       assert.equal(await groth16.verify(damaged, [1], { ...proof, ...malformed }), false);
     }
@@ -118,8 +120,7 @@ test("errors name the file, and are not cached", inProcess, async () => {
   ]) {
     await assert.rejects(groth16.fullProve(inputs, ...files), { code: "native", message });
   }
-  const witness = readFileSync(testdata("product.wtns"));
-  witness[witness.length - 32] ^= 1;
+  const witness = brokenWitness(testdata("product.wtns"));
   await assert.rejects(groth16.prove(zkey, witness), { code: "native", message: /satisf|verify/ });
   writeFileSync(late, zkeyBytes);
   assert.equal(await usesProductKey(late), true);

@@ -1,11 +1,12 @@
 // Uploads, batches and pages of usage, with a server that has the faults which a real one has rarely.
 import assert from "node:assert/strict";
-import { createHash, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, test } from "node:test";
 
-import { scratchFolder } from "./native.mjs";
+import { scratchFolder, sha256 } from "../../../test/harness/files.mjs";
+import { eventually } from "../../../test/harness/network.mjs";
 import { completed, problem, startServer, task } from "./server.mjs";
 
 const scratch = scratchFolder();
@@ -13,7 +14,6 @@ const { Client } = await import("../dist/node.js");
 
 const MIB = 2 ** 20;
 const witness = Buffer.concat([Buffer.from("wtns"), randomBytes(8 * MIB - 3)]); // one byte too large for one request
-const sha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 
 let server;
 afterEach(() => server?.stop());
@@ -22,9 +22,6 @@ const start = async (behave) => {
   return new Client({ url: server.url });
 };
 const sent = (method, path) => server.requests.filter((each) => each.method === method && each.url.includes(path));
-const until = async (isTrue) => {
-  while (!isTrue()) await new Promise((resolve) => setTimeout(resolve, 5));
-};
 
 // Has one upload with three parts. `interfere` can answer in its place, and change `parts`.
 function startWithUploads(interfere = () => {}) {
@@ -164,11 +161,11 @@ test("cancelling many tasks cancels those whose submission was not answered yet"
   const client = await start(({ method }) => (method === "POST" ? new Promise((resolve) => (answer = resolve)) : { body: {} }));
   const stop = new AbortController();
   const outcomes = client.proveMany(requestsFor(2), { signal: stop.signal });
-  await until(() => answer);
+  await eventually(() => answer);
   stop.abort(new Error("changed my mind"));
   await assert.rejects(outcomes, /changed my mind/);
   answer({ body: { results: ["a", "b"].map((id) => ({ task: task("pending", { task_id: id }) })) } });
-  await until(() => sent("DELETE", "/proof/").length === 2);
+  await eventually(() => sent("DELETE", "/proof/").length === 2);
 });
 
 test("usage has the rows of all pages", async () => {

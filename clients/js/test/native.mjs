@@ -1,15 +1,14 @@
 // What the tests of native proving share.
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { spawnSync } from "node:child_process";
+import { copyFileSync, existsSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { compileTextInto } from "../../../test/harness/programs.mjs";
 import { product } from "./product.mjs";
 
-export const interop = createRequire(new URL("../../../test/interop/", import.meta.url));
 export const dist = fileURLToPath(new URL("../dist/", import.meta.url));
 export const addonPath = join(dist, "zkp.node");
 export const program = resolve(process.env.ZKP || join(dist, "../../../build/release/bin/zkp"));
@@ -23,7 +22,12 @@ export const withWasm = { skip: !hasWasm && "the client was built without WebAss
 export const inProcess = { skip: !hasAddon && !hasWasm && "the client has neither the addon nor WebAssembly" };
 export const withCommands = { skip: !hasProgram && !hasWasm && "there is neither the program zkp nor WebAssembly" };
 
-export const testdata = (name) => join(dirname(product.wasm), name);
+/** The name of each prover, the options of its tests, and the variables that choose it. */
+export const PROVERS = [
+  ["the addon", withAddon, {}],
+  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
+];
+
 export const zkey = testdata("product.zkey");
 export const verificationKey = readFileSync(product.verification_key, "utf8");
 
@@ -35,10 +39,11 @@ export const otherKey = (() => {
   return Buffer.concat([first.subarray(0, end), product.zkeyBytes.subarray(end)]);
 })();
 
-export function scratchFolder() {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), "zkp-native-")));
-  process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
-  return folder;
+/** Returns a copy that is alone in its folder. A loaded key keeps its cache, so tests of caches do not share a key. */
+export function copyOfKey(original = zkey) {
+  const copy = join(scratchFolder("a key "), "circuit.zkey");
+  copyFileSync(original, copy);
+  return copy;
 }
 
 // The constraints of product.circom, so its key fits.
@@ -60,16 +65,7 @@ component main = Slow();`;
 
 let slow;
 /** A witness program that logs x lines, and then counts to y. So it never ends for y = -1. It refuses y = 13. */
-export function slowWasm() {
-  if (!slow) {
-    const cwd = scratchFolder();
-    writeFileSync(join(cwd, "slow.circom"), SLOW);
-    const circom = interop.resolve("circom2/cli.js");
-    execFileSync(process.execPath, [circom, "slow.circom", "--wasm"], { cwd, stdio: "pipe" });
-    slow = join(cwd, "slow_js/slow.wasm");
-  }
-  return slow;
-}
+export const slowWasm = () => (slow ??= compileTextInto(scratchFolder(), "slow", SLOW).wasm);
 
 /** Runs a script that has the package as `zkp`. Only `env` chooses the prover. */
 export function runScript(script, { env = {}, main = join(dist, "cjs/node.js") } = {}) {
@@ -79,4 +75,11 @@ export function runScript(script, { env = {}, main = join(dist, "cjs/node.js") }
   const { status, signal, stdout, stderr } = spawnSync(process.execPath, ["-e", program], options);
   assert.equal(signal, null, stderr);
   return { status, stdout, stderr };
+}
+
+/** Does the same with a script that must succeed. */
+export function succeeding(script, options) {
+  const { status, stdout, stderr } = runScript(script, options);
+  assert.equal(status, 0, stderr);
+  return { stdout, stderr };
 }

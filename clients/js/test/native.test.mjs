@@ -5,7 +5,9 @@ import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { addonPath, interop, otherKey, scratchFolder, slowWasm, testdata, verificationKey, withAddon, zkey } from "./native.mjs";
+import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { interop } from "../../../test/harness/programs.mjs";
+import { addonPath, otherKey, slowWasm, verificationKey, withAddon, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 

@@ -1,21 +1,18 @@
 // Which prover a process finds, and how it lives and ends with it.
 import assert from "node:assert/strict";
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 
-import { addonPath, dist, inProcess, runScript, scratchFolder, slowWasm, testdata, withAddon, withWasm, zkey } from "./native.mjs";
+import { scratchFolder, testdata, writeFiles } from "../../../test/harness/files.mjs";
+import { addonPath, dist, inProcess, runScript, slowWasm, withAddon, withWasm, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 
 const folder = scratchFolder();
 const text = JSON.stringify;
 const AT_ONCE = withAddon.skip ? 1 : 2; // WebAssembly calculates one witness at a time
 
-function write(path, content) {
-  mkdirSync(dirname(join(folder, path)), { recursive: true });
-  writeFileSync(join(folder, path), content, { mode: 0o700 });
-  return join(folder, path);
-}
+const write = (path, content) => writeFiles(folder, { [path]: content });
 
 // Text for scripts. logged(n) waits for n lines of log(), which tell that witnesses are under way.
 const quick = `zkp.groth16.fullProve({ x: 2, y: 5 }, ${text(product.wasm)}, ${text(zkey)})`;
@@ -143,7 +140,8 @@ test("the addon proves if it loads, and else WebAssembly, but never a program", 
   cpSync(join(dist, "cjs"), join(folder, "app/cjs"), { recursive: true });
   const installed = `app/node_modules/@zkp-network/${process.platform}-${process.arch}`;
   write(`${installed}/package.json`, "{}");
-  const env = { ZKP_PROGRAM: write(`${installed}/bin/zkp`, "#!/bin/sh\nexit 1") };
+  write(`${installed}/bin/zkp`, "#!/bin/sh\nexit 1");
+  const env = { ZKP_PROGRAM: join(folder, installed, "bin/zkp") };
   const script = `await ${quick}; console.log(JSON.stringify(await zkp.where()));`;
   const placeNow = () => JSON.parse(runScript(script, { main: join(folder, "app/cjs/node.js"), env }).stdout);
   write(`${installed}/lib/node/zkp.node`, "for another system");

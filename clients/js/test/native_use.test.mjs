@@ -1,8 +1,8 @@
 // What the functions of snarkjs ask of the native prover. test/interop/like_snarkjs has the results of the real one.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { mock, test } from "node:test";
 
+import { jsonIn } from "../../../test/harness/files.mjs";
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
@@ -29,7 +29,7 @@ test("witnesses and verdicts are native, also if a server is configured", async 
   assert.deepEqual(native.calculateWitness.mock.calls[0].arguments.slice(0, 2), ['{"x":"16"}', "any.wasm"]);
   assert.deepEqual(witness.data, new TextEncoder().encode("wtns"));
 
-  const key = JSON.parse(readFileSync(product.verification_key, "utf8"));
+  const key = jsonIn(product.verification_key);
   const forged = { pi_a: [1n, "0x2"], pi_b: key.vk_beta_2, pi_c: [1, 2] };
   assert.equal(await groth16.verify(key, [7], forged), true);
   const [, signals, proof] = native.verify.mock.calls[0].arguments;

@@ -6,12 +6,13 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-import { interop, verificationKey, zkey } from "./native.mjs";
+import { endCurves, interop } from "../../../test/harness/programs.mjs";
+import { verificationKey, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
 test("snarkjs accepts the module's proof, and the module rejects other signals", async (context) => {
-  context.after(() => globalThis.curve_bn128?.terminate());
+  context.after(endCurves);
   process.env.ZKP_WASM = "true";
   const packed = gzipSync(readFileSync(process.argv[2])).toString("base64");
   const { groth16 } = await load("node/index.ts", {

@@ -1,13 +1,14 @@
 // An operator of private proving. It opens its share and gives it to the ordinary prover of snarkjs, without blinding.
 import { randomBytes } from "node:crypto";
-import { createRequire } from "node:module";
 import { after, afterEach } from "node:test";
 
-import { digestOf, product, toBytes, toWtns } from "./product.mjs";
+import { bytesOf, digestOf, sha256, toWtns } from "../../../test/harness/files.mjs";
+import { interop } from "../../../test/harness/programs.mjs";
+import { product } from "./product.mjs";
 import { openShare, publicBytesOf, sealAnswer } from "./receiver.mjs";
 import { startServer, task } from "./server.mjs";
 
-export const snarkjs = createRequire(new URL("../../../test/interop/", import.meta.url))("snarkjs");
+export const snarkjs = interop("snarkjs");
 // The object with which snarkjs proves. It has threads.
 let curve;
 const loadCurve = () => (curve ??= snarkjs.curves.getCurveFromName("bn128"));
@@ -28,7 +29,7 @@ async function proveWithoutBlinding(zkey, witness) {
 export async function answerTo(share, zkey) {
   const { proof } = await proveWithoutBlinding(zkey, toWtns(share));
   const [a, b, c] = [proof.pi_a, proof.pi_b, proof.pi_c].map((point) => point.slice(0, 2).flat());
-  return Buffer.concat([...a, ...b, ...c].map(toBytes));
+  return Buffer.from(bytesOf([...a, ...b, ...c]));
 }
 
 /**
@@ -37,7 +38,7 @@ export async function answerTo(share, zkey) {
  * `sealed`, the plain `share`, and `reply`, which encrypts its answer.
  */
 export async function startOperator(name, zkey) {
-  const digest = digestOf(zkey).slice("sha256:".length);
+  const digest = sha256(zkey);
   const privateKey = randomBytes(32);
   const honest = { change: (answer) => answer, seal: sealAnswer, respond: (_, prove) => prove() };
   const operator = { ...honest, seen: [] };

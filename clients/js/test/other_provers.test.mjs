@@ -2,21 +2,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { runScript, testdata, withAddon, withWasm } from "./native.mjs";
+import { testdata } from "../../../test/harness/files.mjs";
+import { PROVERS, succeeding } from "./native.mjs";
 
 const pathOf = (name) => JSON.stringify(testdata(name));
 const graph = pathOf("graphs/product.wcd");
 
-function outputOf(script, env) {
-  const { status, stdout, stderr } = runScript(script, { env });
-  assert.equal(status, 0, stderr);
-  return stdout.trim();
-}
+const outputOf = (script, env) => succeeding(script, { env }).stdout.trim();
 
-for (const [prover, needs, env] of [
-  ["the addon", withAddon, {}],
-  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
-]) {
+for (const [prover, needs, env] of PROVERS) {
   test(`${prover} proves with each kind of key of arkworks, and exports its verification key`, needs, () => {
     const cases = ["own.arkzkey", "circom.arkzkey", "product.arks.zkey"].flatMap((name) => [
       `[${graph}, ${pathOf(`arkworks/${name}`)}]`,

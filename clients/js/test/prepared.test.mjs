@@ -1,11 +1,13 @@
 // Prepared keys: on request, from the file beside a key, and in idle time.
 import assert from "node:assert/strict";
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 
-import { addonPath, inProcess, interop, runScript, scratchFolder, testdata, verificationKey, withAddon, zkey } from "./native.mjs";
-import { bytesOf, modulo, product, reveals, SECRET, toWtns, witnessOf } from "./product.mjs";
+import { bytesOf, scratchFolder, testdata, toWtns } from "../../../test/harness/files.mjs";
+import { endCurves, interop } from "../../../test/harness/programs.mjs";
+import { addonPath, copyOfKey, inProcess, runScript, verificationKey, withAddon, zkey } from "./native.mjs";
+import { modulo, product, reveals, SECRET, witnessOf } from "./product.mjs";
 import { load } from "./source.mjs";
 
 const { AddonProver } = await load("provers/node/addon_prover.ts");
@@ -16,13 +18,7 @@ const folder = scratchFolder();
 const { wasm, r1cs, zkeyBytes } = product;
 const text = JSON.stringify;
 const ignore = () => {};
-after(() => globalThis.curve_bn128?.terminate());
-
-function copyOfKey() {
-  const path = join(mkdtempSync(join(folder, "key-")), "circuit.zkey");
-  copyFileSync(zkey, path);
-  return path;
-}
+after(endCurves);
 
 // `idle` has the preparations in idle time, and `last` the handles of the last proof. `changes` replace functions.
 function start(limits = {}, changes = {}) {

@@ -1,23 +1,22 @@
 // Private proving with three operators: see operator.mjs.
 import assert from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { test } from "node:test";
 
 import { bn254 } from "@noble/curves/bn254.js";
 
+import { bytesOf, jsonIn, scratchFolder, testdata, toBytes, toNumber } from "../../../test/harness/files.mjs";
 import { provePrivately, ZkpError } from "../dist/node.js";
-import { testdata } from "./native.mjs";
 import { snarkjs, useOperators } from "./operator.mjs";
-import { modulo, numbersOf, product, toBytes, toNumber, witnessOf } from "./product.mjs";
+import { modulo, numbersOf, product, witnessOf } from "./product.mjs";
 import { sealAnswer } from "./receiver.mjs";
 import { problem, task } from "./server.mjs";
 
 const { operators, config } = await useOperators();
 const [ada, bob, eve] = operators;
 
-const key = JSON.parse(readFileSync(product.verification_key, "utf8"));
+const key = jsonIn(product.verification_key);
 const inputs = { x: 5, y: 7 };
 const prove = (options) => provePrivately(config, "product", inputs, options);
 
@@ -62,16 +61,12 @@ test("every proof of the same inputs is another one", async () => {
 });
 
 test("reads operators.json, with paths relative to it", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "zkp-private-"));
+  const folder = scratchFolder();
   const { zkey, ...paths } = config.circuits.product;
   const files = Object.fromEntries(Object.entries(paths).map(([name, path]) => [name, relative(folder, path)]));
   writeFileSync(join(folder, "operators.json"), JSON.stringify({ ...config, circuits: { mine: { zkey, ...files } } }));
-  try {
-    const { publicSignals } = await provePrivately(join(folder, "operators.json"), "mine", inputs);
-    assert.deepEqual(publicSignals, ["178"]);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  const { publicSignals } = await provePrivately(join(folder, "operators.json"), "mine", inputs);
+  assert.deepEqual(publicSignals, ["178"]);
 });
 
 // Where the numbers of an answer are.
@@ -83,8 +78,8 @@ const replaced = (answer, start, bytes) =>
   Buffer.concat([answer.subarray(0, start), bytes, answer.subarray(start + bytes.length)]);
 const numberAt = (answer, start) => toNumber(answer.subarray(start, start + 32));
 
-const bytesOfG1 = ({ x, y }) => Buffer.concat([x, y].map(toBytes));
-const bytesOfG2 = ({ x, y }) => Buffer.concat([x.c0, x.c1, y.c0, y.c1].map(toBytes));
+const bytesOfG1 = ({ x, y }) => Buffer.from(bytesOf([x, y]));
+const bytesOfG2 = ({ x, y }) => Buffer.from(bytesOf([x.c0, x.c1, y.c0, y.c1]));
 const g1At = (answer, start) => G1.fromAffine({ x: numberAt(answer, start), y: numberAt(answer, start + 32) });
 function g2At(answer, start) {
   const [x0, x1, y0, y1] = [0, 32, 64, 96].map((at) => numberAt(answer, start + at));

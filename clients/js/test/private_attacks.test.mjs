@@ -8,9 +8,10 @@ import { test } from "node:test";
 
 import { bn254 } from "@noble/curves/bn254.js";
 
+import { bytesOf, digestOf, sectionsOf, toNumber } from "../../../test/harness/files.mjs";
 import * as ours from "../dist/node.js";
 import { answerTo, snarkjs, startOperators, useOperators } from "./operator.mjs";
-import { bytesOf, digestOf, modulo, numbersOf, product, toBytes, toNumber, witnessOf } from "./product.mjs";
+import { modulo, numbersOf, product, witnessOf } from "./product.mjs";
 import { sealAnswer } from "./receiver.mjs";
 import { load, loadShares } from "./source.mjs";
 
@@ -56,7 +57,7 @@ const g1 = ([x, y]) => Point.fromAffine({ x: BigInt(x), y: BigInt(y) });
 function addTo(answer, start, point) {
   const [x, y] = [0, 32].map((at) => toNumber(answer.subarray(start + at, start + at + 32)));
   const sum = g1([x, y]).add(point).toAffine();
-  Buffer.concat([sum.x, sum.y].map(toBytes)).copy(answer, start);
+  Buffer.from(bytesOf([sum.x, sum.y])).copy(answer, start);
 }
 
 test("a guess of the witness in A and C", async () => {
@@ -101,7 +102,7 @@ test("a gateway replaces bob's answer by one for a guessed witness", async () =>
 test("gateways return a published proof as all three answers", async () => {
   const { proof } = await ours.provePrivately(config, "product", votes[0].inputs);
   const numbers = [proof.pi_a, proof.pi_b, proof.pi_c].flatMap((point) => point.slice(0, 2).flat());
-  const published = Buffer.concat(numbers.map(toBytes));
+  const published = Buffer.from(bytesOf(numbers));
   const replay = (seal) => operators.forEach((operator) => (operator.seal = seal));
   replay(() => published);
   assert.equal(await accepts(await careless(withoutReplyKeys), votes[1]), true);
@@ -153,7 +154,7 @@ test("the lengths of messages", async () => {
 test("a proving key in which one point was changed", async () => {
   // Wire 2, which is x, gets the point of another wire in C. The proof is valid exactly if x is 0.
   const changed = Buffer.from(product.zkeyBytes);
-  const points = sectionOf(changed, 8);
+  const points = sectionsOf(changed).get(8);
   points.copyWithin(0, 64, 128);
   const misled = await startOperators(new Uint8Array(changed));
   const [zero, other] = [{ inputs: { x: 0, y: 5 } }, { inputs: { x: 5, y: 0 } }];
@@ -171,14 +172,6 @@ test("a proving key in which one point was changed", async () => {
     misled.stop();
   }
 });
-
-function sectionOf(file, number) {
-  for (let start = 12; ;) {
-    const size = Number(file.readBigUInt64LE(start + 4));
-    if (file.readUInt32LE(start) === number) return file.subarray(start + 12, start + 12 + size);
-    start += 12 + size;
-  }
-}
 
 test("a published proof is not the unblinded one of a guessed witness", async () => {
   const { proof } = await ours.provePrivately(config, "product", votes[0].inputs);

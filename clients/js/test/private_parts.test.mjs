@@ -4,7 +4,8 @@ import { randomBytes } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { ORDER, modulo, numbersOf, product, witnessOf } from "./product.mjs";
+import { R } from "../../../test/harness/files.mjs";
+import { modulo, numbersOf, product, witnessOf } from "./product.mjs";
 import { openMessage, publicBytesOf } from "./receiver.mjs";
 import { load, loadShares } from "./source.mjs";
 
@@ -61,7 +62,7 @@ test("Node's own cryptography opens what HPKE has sealed, with a new key each ti
 });
 
 test("shares are on a new line through the witness, and below the order", async () => {
-  const special = [0n, 1n, 2n ** 32n - 1n, 2n ** 224n, ORDER - 1n];
+  const special = [0n, 1n, 2n ** 32n - 1n, 2n ** 224n, R - 1n];
   const slopes = [];
   for (const witness of special.flatMap((x) => special.map((y) => witnessOf(x, y).map(modulo)))) {
     const shares = (await split(witness)).map(numbersOf);
@@ -80,7 +81,7 @@ test("the witness is checked against every constraint", async () => {
     await assert.rejects(split(changed(wire, 9n)), { code: "unsatisfied" }, `wire ${wire}`);
   }
   await assert.rejects(split(changed(0, 9n)), /value 0 is not 1/);
-  await assert.rejects(split(changed(2, 6n + ORDER)), { code: "unsatisfied" }); // values are taken modulo r
+  await assert.rejects(split(changed(2, 6n + R)), /wire 2 is not below the prime/);
   await assert.rejects(split(solution.slice(0, -1)), /has 4 values, the circuit has 5 wires/);
 });
 

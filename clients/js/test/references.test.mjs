@@ -2,18 +2,20 @@
 // WebAssembly. prepared.test.mjs has the preparation in idle time.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
 
+import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { compileInto, endCurves, interop } from "../../../test/harness/programs.mjs";
 import { groth16, prepareKey } from "../dist/node.js";
-import { interop, program, scratchFolder, testdata } from "./native.mjs";
+import { copyOfKey, program } from "./native.mjs";
 import { withAddon, withProgram, withWasm } from "./native.mjs";
 import { product, reveals, SECRET } from "./product.mjs";
 
 const snarkjs = interop("snarkjs");
-after(() => globalThis.curve_bn128?.terminate());
+after(endCurves);
 
 const folder = scratchFolder();
 const path = (name) => join(folder, name);
@@ -28,9 +30,7 @@ const [FIRST, SECOND] = [batch(MADE_UP), batch(2, 3)];
 const [LIKE, UNLIKE] = [batch(SECRET), batch(...Array.from({ length: 16 }, (_, i) => 20 + i))];
 
 if (!withProgram.skip) {
-  copyFileSync(interop.resolve("./circuits/padded.circom"), path("padded.circom"));
-  const circom = [interop.resolve("circom2/cli.js"), "padded.circom", "--r1cs", "--wasm"];
-  execFileSync(process.execPath, circom, { cwd: folder, stdio: "pipe" });
+  compileInto(folder, interop.resolve("./circuits/padded.circom"));
   zkp("groth16", "setup", r1cs, zkey);
   for (const [name, inputs] of Object.entries({ first: FIRST, second: SECOND })) {
     writeFileSync(path(`${name}.json`), JSON.stringify(inputs));
@@ -38,16 +38,9 @@ if (!withProgram.skip) {
   }
 }
 
-/** Each test has a key of its own, because a loaded key keeps its cache. */
-function copyOfKey() {
-  const copy = join(mkdtempSync(path("key ")), "circuit.zkey");
-  copyFileSync(zkey, copy);
-  return copy;
-}
-
 /** Returns the cache of `zkp zkey prepare`, and what it prints. */
 function byCommand(...options) {
-  const output = `${copyOfKey()}.prepared`;
+  const output = `${copyOfKey(zkey)}.prepared`;
   const text = zkp("zkey", "prepare", zkey, "--memory-mb", MEMORY_MB, "-o", output, ...options);
   return { output, text, cache: readFileSync(output) };
 }
@@ -81,7 +74,7 @@ function testBoth(name, body) {
 testBoth("references give valid proofs, and the cache and saving of the command", async (t) => {
   const references = ["--reference", "first.json", "--reference", "second.wtns"];
   const { cache, text } = byCommand("--r1cs", r1cs, "--wasm", wasm, ...references);
-  const [key, savings, progress] = [copyOfKey(), [], []];
+  const [key, savings, progress] = [copyOfKey(zkey), [], []];
   const made = await cacheOf(key, {
     r1cs,
     wasm,
@@ -101,17 +94,17 @@ testBoth("a reference has any form that fullProve() or prove() takes", async () 
   const witness = readFileSync(path("first.wtns"));
   const inputs = { items: FIRST.items.map(BigInt) };
   for (const reference of [inputs, path("first.json"), { type: "mem", data: gzipSync(witness) }]) {
-    const making = cacheOf(copyOfKey(), { wasm, references: [reference] });
+    const making = cacheOf(copyOfKey(zkey), { wasm, references: [reference] });
     inputs.items[0] = SECRET;
     assert.ok((await making).equals(cache));
   }
-  const withoutProgram = await cacheOf(copyOfKey(), { references: [witness] });
+  const withoutProgram = await cacheOf(copyOfKey(zkey), { references: [witness] });
   assert.ok(withoutProgram.equals(byCommand("--reference", "first.wtns").cache));
   assert.ok(witness.equals(readFileSync(path("first.wtns"))), "the caller's bytes are unchanged");
 });
 
 testBoth("a cache reveals its reference, and nothing of a witness that was proved", async () => {
-  const key = copyOfKey();
+  const key = copyOfKey(zkey);
   for (let i = 0; i < 3; ++i) await groth16.fullProve(LIKE, wasm, key);
   const plain = await cacheOf(key, { r1cs, wasm, onSaving: assert.fail });
   await groth16.fullProve(LIKE, wasm, key);
@@ -124,7 +117,7 @@ testBoth("an error names the reference at fault, and comes before the work", asy
   const witness = readFileSync(path("first.wtns"));
   const withoutOne = Buffer.from(witness);
   withoutOne[76] = 2;
-  const key = copyOfKey();
+  const key = copyOfKey(zkey);
   const prepare = (options) => prepareKey(key, { ...options, onProgress: assert.fail });
   for (const [reference, reason, subject] of [
     [{ items: [1] }, "wrong_input", "inputs"],
@@ -154,7 +147,7 @@ testBoth("an error names the reference at fault, and comes before the work", asy
 testBoth("a key uses the command's cache, from a path or from bytes", async (t) => {
   const { output, cache } = byCommand("--r1cs", r1cs, "--wasm", wasm, "--reference", "first.json");
   for (const [key, given] of [
-    [copyOfKey(), output],
+    [copyOfKey(zkey), output],
     [readFileSync(zkey), gzipSync(cache)],
   ]) {
     const progress = [];

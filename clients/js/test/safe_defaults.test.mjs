@@ -6,18 +6,19 @@ import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, statSync, wri
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { dist, inProcess, runScript, scratchFolder, testdata, withAddon, withWasm, zkey } from "./native.mjs";
-import { digestOf, ORDER, product } from "./product.mjs";
+import { digestOf, jsonIn, R, scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { dist, inProcess, PROVERS, runScript, withWasm, zkey } from "./native.mjs";
+import { product } from "./product.mjs";
 import { completed, startServer, task } from "./server.mjs";
 
 const zkp = await import("../dist/node.js");
-const read = (name) => JSON.parse(readFileSync(testdata(`${name}.json`)));
+const read = (name) => jsonIn(testdata(`${name}.json`));
 const files = JSON.stringify({ wasm: product.wasm, zkey, first: testdata("product_0000.zkey"), own: testdata("arkworks/own.arkzkey") });
 
 /** Returns for each expression its value, or the reason and the variables of its error. */
 function outcomes(expressions, env, before = "") {
   const { stdout, stderr } = runScript(
-    `const { wasm, zkey, first, own } = ${files}; const large = { x: ${ORDER + 5n}n, y: 7 }; ${before}
+    `const { wasm, zkey, first, own } = ${files}; const large = { x: ${R + 5n}n, y: 7 }; ${before}
     const describe = (error) => [error.reason, ...new Set(error.message.match(/ZKP_\\w+/g))].join(" ");
     for (const call of [${expressions.map((text) => `async () => ${text}`)}]) console.log(String(await call().catch(describe)));`,
     { env },
@@ -26,10 +27,7 @@ function outcomes(expressions, env, before = "") {
   return stdout.trim().split("\n");
 }
 
-for (const [prover, needs, env] of [
-  ["the addon", withAddon, {}],
-  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
-]) {
+for (const [prover, needs, env] of PROVERS) {
   test(`${prover} reduces an input only on request`, needs, () => {
     const calls = (option) => [
       `(await zkp.groth16.fullProve(large, wasm, zkey, null, null, { ${option} })).publicSignals`,
@@ -45,12 +43,7 @@ for (const [prover, needs, env] of [
     ]);
     assert.deepEqual(outcomes(calls(""), env, "zkp.configure({ reduceInputs: true });"), reduced);
   });
-}
 
-for (const [prover, needs, env] of [
-  ["the addon", withAddon, {}],
-  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
-]) {
   test(`${prover} gives no verdict and no verifier for a forgeable key`, needs, () => {
     const before = `const verificationKey = await zkp.zKey.exportVerificationKey(first);
       const { proof, publicSignals } = await zkp.groth16.fullProve({ x: 5, y: 7 }, wasm, first);`;
@@ -99,10 +92,6 @@ for (const [system, kind] of [
     for (const signals of [[["178"]], { 0: "178", length: 1 }]) assert.equal(await verify(signals), false);
   });
 }
-
-test("ZKP_URL moves no proof to a server", inProcess, () => {
-  assert.notEqual(outcomes(["(await zkp.where()).place"], { ZKP_URL: "http://127.0.0.1:0" })[0], "server");
-});
 
 test("a witness file is private, and replaces no key", async () => {
   const folder = scratchFolder();

@@ -1,9 +1,9 @@
 // A server that answers as the API does. `behave` gets each request and returns {status, headers, body}, or "hang up".
-import { createServer } from "node:http";
+import { serveHttp } from "../../../test/harness/network.mjs";
 
 export async function startServer(behave) {
   const requests = [];
-  const server = createServer(async (request, response) => {
+  const server = await serveHttp(async (request, response) => {
     let body = "";
     try {
       for await (const piece of request.setEncoding("latin1")) body += piece;
@@ -20,15 +20,7 @@ export async function startServer(behave) {
     response.writeHead(answer.status ?? 200, { "Content-Type": "application/json", ...answer.headers });
     response.end(JSON.stringify(answer.body));
   });
-  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
-  return {
-    url: `http://127.0.0.1:${server.address().port}`,
-    requests,
-    stop: () => {
-      server.closeAllConnections();
-      server.close();
-    },
-  };
+  return { ...server, requests };
 }
 
 export const problem = (status, code, detail, errors) => ({

@@ -4,18 +4,17 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { runScript, scratchFolder, testdata, withAddon, withWasm } from "./native.mjs";
+import { scratchFolder, sectionsOf, testdata, toBytes } from "../../../test/harness/files.mjs";
+import { runScript, withAddon, withWasm } from "./native.mjs";
 
 const Q = 0x1a0111ea397fe69a4b1ba7b6434bacd764774b84f38512bf6730d2a0f6b0f6241eabfffeb153ffffb9feffffffffaaabn;
 
 /** Writes (0, 2), which has the order 3, in place of each point at infinity in A and B1. */
 function keyWithSmallOrders() {
   const [key, path] = [readFileSync(testdata("bls12381/product.zkey")), join(scratchFolder(), "key.zkey")];
-  const two = Buffer.from(((2n << 384n) % Q).toString(16).padStart(96, "0"), "hex").reverse();
-  for (let head = 12; head < key.length; head += 12 + key.readUInt32LE(head + 4)) {
-    if (![5, 6].includes(key.readUInt32LE(head))) continue;
-    for (let at = head + 12; at < head + 12 + key.readUInt32LE(head + 4); at += 96) {
-      if (!key.subarray(at, at + 96).some(Boolean)) key.set(two, at + 48);
+  for (const points of [5, 6].map((id) => sectionsOf(key).get(id))) {
+    for (let at = 0; at < points.length; at += 96) {
+      if (!points.subarray(at, at + 96).some(Boolean)) points.set(toBytes((2n << 384n) % Q, 48), at + 48);
     }
   }
   writeFileSync(path, key);

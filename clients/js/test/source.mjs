@@ -6,8 +6,9 @@ import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
 
-import { addonPath, scratchFolder } from "./native.mjs";
-import { bytesOf, product, toWtns } from "./product.mjs";
+import { bytesOf, scratchFolder, toWtns } from "../../../test/harness/files.mjs";
+import { addonPath } from "./native.mjs";
+import { product } from "./product.mjs";
 
 globalThis.crypto ??= webcrypto; // for Node 18, as src/node/index.ts does
 

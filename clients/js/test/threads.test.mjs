@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 
-import { scratchFolder } from "./native.mjs";
+import { scratchFolder } from "../../../test/harness/files.mjs";
 import { completed, startServer, task } from "./server.mjs";
 
 const folder = scratchFolder();

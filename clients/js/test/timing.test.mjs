@@ -1,39 +1,33 @@
 // The option `timing` in each place. No test measures a time: a uniform witness shows itself by logging nothing.
 import assert from "node:assert/strict";
-import { copyFileSync, mkdtempSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 
-import { addonPath, dist, inProcess, interop, runScript, scratchFolder, testdata, withAddon, withWasm, zkey } from "./native.mjs";
+import { jsonIn, testdata } from "../../../test/harness/files.mjs";
+import { endCurves, interop } from "../../../test/harness/programs.mjs";
+import { addonPath, copyOfKey, dist, inProcess, PROVERS, succeeding, withAddon, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 import { completed, problem, startServer } from "./server.mjs";
 import { load } from "./source.mjs";
 
 const text = JSON.stringify;
-const folder = scratchFolder();
 const main = join(dist, "cjs/node.js");
 const withLoop = testdata("../../src/bindings/c/testdata/skip.wasm");
 const UNIFORM = { timing: "uniform" };
 const LOG = "y is 7\n";
 const WARNING = /^zkp-network: .*skip\.wasm: the time of the witness program can reveal its inputs.*\n$/;
-after(() => Promise.all([globalThis.curve_bn128?.terminate(), globalThis.curve_bls12381?.terminate()]));
+after(endCurves);
 
 /** Runs a script in which prove() proves a circuit that logs, and whose loop depends on an input. */
 function run(script, env, key = zkey) {
   const start = `const [wasm, key, inputs, uniform] = ${text([withLoop, key, { x: 5, y: 7 }, UNIFORM])};
     const prove = (options, file = key) => zkp.groth16.fullProve(inputs, wasm, file, null, null, options);
     const showCode = ({ code }) => console.log(code);`;
-  const { status, stdout, stderr } = runScript(start + script, { env });
-  assert.equal(status, 0, stderr);
-  return { stdout, stderr };
+  return succeeding(start + script, { env });
 }
 
-const PLACES = [
-  ["the addon", withAddon, {}],
-  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
-];
-
-for (const [place, needs, env] of PLACES) {
+for (const [place, needs, env] of PROVERS) {
   test(`${place}: the option, configure() and ZKP_TIMING make a call uniform, and warn once of a loop`, needs, () => {
     for (const [script, more] of [
       ["await prove(uniform); await prove(); await zkp.groth16.fullProve(inputs, wasm, key, null, uniform);"],
@@ -61,7 +55,7 @@ for (const [place, needs, env] of PLACES) {
       ["", "fflonk"],
       ["bls12381/", ""],
     ]) {
-      const key = JSON.parse(readFileSync(testdata(`${curve}${system && `${system}_`}verification_key.json`)));
+      const key = jsonIn(testdata(`${curve}${system && `${system}_`}verification_key.json`));
       const [wasm, wtns] = ["wasm", "wtns"].map((kind) => text(testdata(`${curve}product.${kind}`)));
       const script = `const { fullProve, prove: fromWitness } = zkp.${key.protocol};
         console.log(JSON.stringify([await fullProve({ x: 5, y: 7 }, ${wasm}, key), await fromWitness(key, ${wtns})]));`;
@@ -80,15 +74,14 @@ test("the addon warns of a loop also if the witness fails", withAddon, () => {
   }
 });
 
-for (const [place, needs, env] of PLACES) {
+for (const [place, needs, env] of PROVERS) {
   test(`${place}: a uniform cache beside the key makes the first witness uniform, and only "fastest" has a notice`, needs, () => {
     const header = readFileSync(testdata("../../src/statement/timing.h"), "utf8").split("kFastestTimingNotice =")[1];
     const notice = header
       .match(/".*"/g)
       .map((part) => JSON.parse(part))
       .join("");
-    const key = join(mkdtempSync(join(folder, "key-")), "product.zkey");
-    copyFileSync(zkey, key);
+    const key = copyOfKey();
     for (const [timing, stderr, log] of [
       ["default", "", LOG],
       [undefined, `zkp-network: ${notice}\n`, LOG],

@@ -4,25 +4,18 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { dist, inProcess, interop, program, runScript, scratchFolder, testdata } from "./native.mjs";
-import { withAddon, withCommands, withProgram, withWasm } from "./native.mjs";
+import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { interop } from "../../../test/harness/programs.mjs";
+import { dist, inProcess, program, PROVERS, succeeding } from "./native.mjs";
+import { withCommands, withProgram } from "./native.mjs";
 
 const [firstKey, plonkKey, witness, r1cs, ptau] = ["_0000.zkey", "_plonk.zkey", ".wtns", ".r1cs", ".ptau"].map((ending) =>
   JSON.stringify(testdata(`product${ending}`)),
 );
 
-function succeeding(script, options) {
-  const outcome = runScript(script, options);
-  assert.equal(outcome.status, 0, outcome.stderr);
-  return outcome;
-}
-
 const countOfWarnings = ({ stderr }) => stderr.match(/anyone can forge/g)?.length ?? 0;
 
-for (const [prover, needs, env] of [
-  ["the addon", withAddon, {}],
-  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
-]) {
+for (const [prover, needs, env] of PROVERS) {
   test(`${prover} warns about an unsafe key, once`, needs, () => {
     const script = `for (const _ of [1, 2]) await zkp.groth16.prove(${firstKey}, ${witness});`;
     assert.equal(countOfWarnings(succeeding(script, { env })), 1);

@@ -1,13 +1,12 @@
 // verifyStrict() takes one spelling of a signal, and no request makes it throw.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { testdata, withAddon } from "./native.mjs";
+import { jsonIn, R, testdata } from "../../../test/harness/files.mjs";
+import { withAddon } from "./native.mjs";
 
 const { verifyStrict } = await import("../dist/node.js");
-const read = (name) => JSON.parse(readFileSync(testdata(`${name}.json`)));
-const R = 21888242871839275222246405745257275088548364400416034343698204186575808495617n;
+const read = (name) => jsonIn(testdata(`${name}.json`));
 
 for (const kind of ["", "plonk_", "fflonk_", "bls12381/"]) {
   test(`verifyStrict gives a verdict for anything, with ${kind}verification_key.json`, withAddon, async () => {

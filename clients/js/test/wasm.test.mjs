@@ -1,14 +1,16 @@
 // The WebAssembly module in Node's worker threads. in_process.test.mjs has what it shares with the addon.
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, truncateSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import os from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-import { dist, interop, runScript, scratchFolder, slowWasm, testdata, withWasm, zkey } from "./native.mjs";
+import { brokenWitness, jsonIn, scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { interop } from "../../../test/harness/programs.mjs";
+import { copyOfKey, dist, slowWasm, succeeding, withWasm, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 import { load } from "./source.mjs";
 
@@ -35,12 +37,6 @@ async function assertValid({ proof, publicSignals }, key = zkey) {
   assert.equal(await snarkjs[proof.protocol].verify(verificationKey, publicSignals, proof), true);
 }
 
-function copyOfKey() {
-  const path = join(mkdtempSync(join(folder, "a key ")), "circuit.zkey");
-  copyFileSync(zkey, path);
-  return path;
-}
-
 /** Resolves when the witness program runs, with the promise of its proof. */
 async function startEndless(context, options) {
   let proof;
@@ -60,9 +56,7 @@ function inScript(script, env) {
     const print = (value) => console.log(JSON.stringify(value));
     const prove = (key = ${text(zkey)}, options) =>
       zkp.groth16.fullProve(${text(inputs)}, ${text(wasm)}, key, undefined, undefined, options);`;
-  const { status, stdout, stderr } = runScript(prologue + script, { env: { ZKP_WASM: "true", ...env } });
-  assert.equal(status, 0, stderr);
-  return JSON.parse(stdout);
+  return JSON.parse(succeeding(prologue + script, { env: { ZKP_WASM: "true", ...env } }).stdout);
 }
 
 /** Returns code for inScript() that makes each later web worker run this first. */
@@ -131,9 +125,7 @@ test("a cancellation ends its call alone, whether that runs or waits", withWasm,
   waiting.abort(new Error("the second"));
   await assert.rejects(unwanted, /the second/);
 
-  const [key, signals, old] = ["verification_key", "public", "proof"].map((name) =>
-    JSON.parse(readFileSync(testdata(`${name}.json`), "utf8")),
-  );
+  const [key, signals, old] = ["verification_key", "public", "proof"].map((name) => jsonIn(testdata(`${name}.json`)));
   assert.equal(await groth16.verify(key, signals, old), true, "a verification does not wait");
   const verdict = groth16.verify(key, signals, old);
   running.abort(new Error("the first"));
@@ -158,8 +150,7 @@ test("a worker that ends gives an error, and the next call works", withWasm, asy
 });
 
 test("a wrong witness does not disturb the proofs behind it", withWasm, async () => {
-  const wrong = new Uint8Array(readFileSync(testdata("product.wtns")));
-  wrong[wrong.length - 32] ^= 1;
+  const wrong = brokenWitness(testdata("product.wtns"));
   const [refused, made] = await Promise.allSettled([groth16.prove(zkey, wrong), prove()]);
   assert.match(refused.reason.message, /^the witness for .*product\.zkey: /);
   await assertValid(made.value);

@@ -4,34 +4,31 @@ import assert from "node:assert/strict";
 import { webcrypto } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
-import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 
-import { dist, testdata, withWasm } from "./native.mjs";
+import { jsonIn, testdata } from "../../../test/harness/files.mjs";
+import { serveHttp } from "../../../test/harness/network.mjs";
+import { dist, withWasm } from "./native.mjs";
 import { product } from "./product.mjs";
 
 globalThis.crypto ??= webcrypto; // Node 18
 
-const json = (name) => JSON.parse(readFileSync(testdata(name), "utf8"));
+const json = (name) => jsonIn(testdata(name));
 const verificationKey = json("verification_key.json");
 const { zkeyBytes } = product;
 
 /** Each path has a function that answers it. */
 const files = new Map([["/app/product.wasm", (response) => response.end(readFileSync(product.wasm))]]);
 const requests = [];
-const server = createServer((request, response) => {
+const server = await serveHttp((request, response) => {
   requests.push(`${request.method} ${request.url}`);
   (files.get(request.url) ?? (() => response.writeHead(404).end()))(response);
 });
-await once(server.listen(0, "127.0.0.1"), "listening");
-after(() => {
-  server.close();
-  server.closeAllConnections();
-});
-globalThis.location = { href: `http://127.0.0.1:${server.address().port}/app/index.html` };
+after(server.stop);
+globalThis.location = { href: `${server.url}/app/index.html` };
 
 function serve(name, body, headers = {}) {
   files.set(`/app/${name}`, (response) => response.writeHead(200, headers).end(body));

@@ -1,11 +1,10 @@
 // One calculator runs a witness program, whatever its prime, and the caller gets that calculator's error.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { test } from "node:test";
 
-import { addonPath, interop, runScript, scratchFolder, withAddon, withWasm, zkey } from "./native.mjs";
+import { scratchFolder } from "../../../test/harness/files.mjs";
+import { compileTextInto } from "../../../test/harness/programs.mjs";
+import { addonPath, PROVERS, runScript, withAddon, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 
 const text = JSON.stringify;
@@ -14,11 +13,7 @@ const DIVIDE = `pragma circom 2.0.0;
 template Divide() { signal input x; signal input y; signal output z; log("once"); z <-- x \\ y; assert(x != 13); }
 component main = Divide();`;
 
-function compile(prime) {
-  writeFileSync(join(folder, `${prime}.circom`), DIVIDE);
-  execFileSync(process.execPath, [interop.resolve("circom2/cli.js"), `${prime}.circom`, "--wasm", "--prime", prime], { cwd: folder });
-  return join(folder, `${prime}_js/${prime}.wasm`);
-}
+const compile = (prime) => compileTextInto(folder, prime, DIVIDE, "--prime", prime).wasm;
 const programs = { bn128: compile("bn128"), goldilocks: compile("goldilocks") };
 
 /** Returns the lines of log(), and after them the output, or the reason and the subject of the error. */
@@ -30,10 +25,7 @@ function linesOf(inputs, wasm, env, before = "") {
   return runScript(script, { env }).stdout.trim().split("\n");
 }
 
-for (const [prover, needs, env] of [
-  ["the addon", withAddon, {}],
-  ["WebAssembly", withWasm, { ZKP_WASM: "true" }],
-]) {
+for (const [prover, needs, env] of PROVERS) {
   for (const [prime, wasm] of Object.entries(programs)) {
     test(`with ${prover}, a program for ${prime} runs once, and its failures have reasons`, needs, () => {
       assert.deepEqual(linesOf({ x: 12, y: 4 }, wasm, env), ["once", "3"]);

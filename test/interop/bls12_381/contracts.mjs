@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ejs from "ejs";
-import { absent, compile, deploy, failing, optimized, plain, viaIR, wordsOf } from "../evm.mjs";
+import { assertNeedsPrecompiles, compile, deploy, optimized, plain, viaIR, wordsOf } from "../evm.mjs";
 import { proven, signals } from "../shapes.mjs";
 import { check, file, here, zkp } from "../tools.mjs";
 import { onCurve, outsideGroup, Q, R, replaced } from "./curve.mjs";
@@ -71,12 +71,7 @@ async function checkSystem(protocol, ptau) {
     for (const [what, words] of changesOf(one)) assert.ok(!(await call(words)).valid, `accepts ${what}`);
   });
   await check(`${protocol}: the result is false if a precompiled contract fails or is absent`, async () => {
-    for (const number of SYSTEMS[protocol].precompiles) {
-      for (const replacement of [failing, absent]) {
-        const call = await deploy(contract, { precompiles: { [number]: replacement } });
-        assert.equal((await call(wordsOf(one.calldata))).valid, false, `contract ${number} is ${replacement.name}`);
-      }
-    }
+    await assertNeedsPrecompiles(contract, wordsOf(one.calldata), SYSTEMS[protocol].precompiles);
   });
   await check(`${protocol}: zkp audit reads the contract, and notices another key and other code`, () => {
     assert.match(zkp("audit", one.paths.contract).stdout, /has the code that zkp exports/);

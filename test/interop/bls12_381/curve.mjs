@@ -1,7 +1,6 @@
 // The numbers of BLS12-381, and points of its curves that are outside the groups.
-import { join } from "node:path";
 import { bls12_381 } from "../../../clients/js/node_modules/@noble/curves/bls12-381.js";
-import { here } from "../tools.mjs";
+import { testdata, toBytes, toNumber } from "../../harness/files.mjs";
 
 const { Fp, Fp2, Fr } = bls12_381.fields;
 export const [Q, R] = [Fp.ORDER, Fr.ORDER];
@@ -12,7 +11,7 @@ export const replaced = (list, at, ...elements) => [...list.slice(0, at), ...ele
 /** A circuit of shapes.mjs for this curve. */
 export const onCurve = (circuit) => ({ ...circuit, prime: "bls12381" });
 /** The path of a file that snarkjs has made for the circuit z = x * x * y + 3. */
-export const testFile = (name) => join(here, "../../test/data/bls12381", name);
+export const testFile = (name) => testdata(name, "bls12381");
 
 // On the curve of G1, a point of order 3. It changes no pairing, so only a check of the subgroup can notice it.
 const ORDER_3 = bls12_381.G1.Point.fromAffine({ x: 0n, y: 2n });
@@ -44,15 +43,7 @@ const MONTGOMERY = Fp.create(1n << 384n);
 export function outsideInFile(original, at, count) {
   const bytes = Buffer.from(original);
   const places = Array.from({ length: count }, (_, i) => at + 48 * i);
-  const read = (place) =>
-    BigInt(
-      `0x${Buffer.from(bytes.subarray(place, place + 48))
-        .reverse()
-        .toString("hex")}`,
-    );
-  const moved = outsideGroup(places.map((place) => Fp.div(read(place), MONTGOMERY)));
-  for (const [i, place] of places.entries()) {
-    bytes.set(Buffer.from(Fp.mul(moved[i], MONTGOMERY).toString(16).padStart(96, "0"), "hex").reverse(), place);
-  }
+  const moved = outsideGroup(places.map((place) => Fp.div(toNumber(bytes.subarray(place, place + 48)), MONTGOMERY)));
+  for (const [i, place] of places.entries()) bytes.set(toBytes(Fp.mul(moved[i], MONTGOMERY), 48), place);
   return bytes;
 }

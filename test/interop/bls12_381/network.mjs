@@ -1,19 +1,17 @@
 // Circuits over BLS12-381 on networks: ordinary tasks, witnesses, and private proving.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
-import { copyFileSync, mkdirSync } from "node:fs";
 import * as snarkjs from "snarkjs";
 import { Client, provePrivately } from "../../../clients/js/dist/node.js";
-import { productData } from "../like_snarkjs/places.mjs";
-import { startOperators, writeConfiguration } from "../operators.mjs";
+import { R as R_OF_BN254, testdata } from "../../harness/files.mjs";
+import { Api } from "../../harness/network.mjs";
+import { configureOperators, withOperators } from "../operators.mjs";
 import { powersOfTau, proven, signals } from "../shapes.mjs";
-import { R as R_OF_BN254 } from "../spelled.mjs";
-import { check, file, readJson, zkp, zkpOk } from "../tools.mjs";
+import { check, file, readJson, saved, withKey, zkpOk, zkpRefuses } from "../tools.mjs";
 import { onCurve, R, testFile } from "./curve.mjs";
 
 async function checkTasks(url) {
   const client = new Client({ url });
-  const get = async (path) => (await fetch(`${url}/api/v1/${path}`)).json();
+  const { get } = new Api(url);
   for (const protocol of ["groth16", "plonk"]) {
     await check(`network: ${protocol}: tasks with inputs and with a witness get proofs that snarkjs accepts`, async () => {
       const { paths, key } = proven(protocol, onCurve(signals(5)), powersOfTau(9, "bls12381"));
@@ -21,7 +19,7 @@ async function checkTasks(url) {
       const added = zkpOk("circuit", "add", protocol, ...files, "--allow-insecure-setup", "--url", url); // Groth16's key has no contribution.
       const name = `${protocol}@1`;
       assert.match(added, new RegExp(`Proof system +${protocol}\\nCurve +bls12381\\n`));
-      const circuit = await get(`circuits/${name}`);
+      const circuit = await get(`/api/v1/circuits/${name}`);
       assert.deepEqual([circuit.proof_system, circuit.curve], [protocol, "bls12381"]);
       assert.match(await (await fetch(`${url}${circuit.verifier}?allow_insecure_setup=true`)).text(), /proofs over BLS12-381/);
 
@@ -40,60 +38,34 @@ async function checkTasks(url) {
       for (const { proof, publicSignals } of [made, await client.proveWitness(name, paths.wtns)]) {
         assert.ok(await snarkjs[protocol].verify(key, publicSignals, proof));
       }
-      await assert.rejects(client.proveWitness(name, productData("product.wtns")), /BN254, want BLS12-381/);
+      await assert.rejects(client.proveWitness(name, testdata("product.wtns")), /BN254, want BLS12-381/);
     });
   }
   await check("network: the worker announces each curve's proof systems, and a mixture is not registered", async () => {
-    const [worker] = (await get("cluster")).workers;
+    const [worker] = (await get("/api/v1/cluster")).workers;
     assert.deepEqual(worker.proof_systems, ["fflonk", "groth16", "groth16/bls12-381", "plonk", "plonk/bls12-381"]);
-    const { stderr } = zkp(
-      "circuit",
-      "add",
-      "mixed",
-      "--wasm",
-      productData("product.wasm"),
-      "--zkey",
-      testFile("product.zkey"),
-      "--url",
-      url,
-    );
-    assert.match(stderr, /BN254, want BLS12-381/);
+    const files = ["--wasm", testdata("product.wasm"), "--zkey", testFile("product.zkey")];
+    zkpRefuses(/BN254, want BLS12-381/, "circuit", "add", "mixed", ...files, "--url", url);
   });
 }
 
 async function checkPrivateProving(operators) {
-  mkdirSync(file("product_js"));
-  copyFileSync(testFile("product.wasm"), file("product_js/product.wasm"));
-  copyFileSync(testFile("product.r1cs"), file("product.r1cs"));
   const inputs = { x: 1, y: -4 };
-  writeConfiguration(operators, "product", inputs);
+  const circuit = withKey({ wasm: testFile("product.wasm"), r1cs: testFile("product.r1cs"), zkey: file("product.zkey") });
+  const configuration = configureOperators(operators, "product", circuit);
   const assertValid = async ({ proof, publicSignals }) => {
     assert.deepEqual(publicSignals, [String(R - 1n)]);
     assert.ok(await snarkjs.groth16.verify(readJson("product_key.json"), publicSignals, proof));
   };
   await check("private proving: snarkjs accepts the proofs that zkp and JavaScript get from three operators", async () => {
-    zkpOk(
-      "proof",
-      "submit",
-      "product",
-      "--inputs",
-      file("product_input.json"),
-      "--private",
-      file("product_operators.json"),
-      "--output",
-      file("private"),
-    );
+    zkpOk("proof", "submit", "product", "--inputs", saved("input.json", inputs), "--private", configuration, "--output", file("private"));
     await assertValid({ proof: readJson("private/proof.json"), publicSignals: readJson("private/public.json") });
-    await assertValid(await provePrivately(file("product_operators.json"), "product", inputs));
+    await assertValid(await provePrivately(configuration, "product", inputs));
   });
 }
 
-export async function checkNetwork() {
-  const operators = await startOperators("http://localhost");
-  try {
+export const checkNetwork = () =>
+  withOperators("http://localhost", async (operators) => {
     await checkTasks(operators[0].url);
     await checkPrivateProving(operators);
-  } finally {
-    await Promise.all(operators.map(({ child }) => child.kill() && once(child, "exit")));
-  }
-}
+  });

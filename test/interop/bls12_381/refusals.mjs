@@ -1,19 +1,12 @@
 // zkp refuses points outside the subgroups, and files of two curves together.
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
-import { productData } from "../like_snarkjs/places.mjs";
-import { check, file, zkp, zkpOk } from "../tools.mjs";
-import { saved, sectionsOf } from "../verdicts/files.mjs";
+import { sectionsOf, testdata } from "../../harness/files.mjs";
+import { check, file, saved, zkp, zkpOk, zkpRefuses } from "../tools.mjs";
 import { outsideInFile, outsideInJson, R, replaced, testFile } from "./curve.mjs";
 
 const NOT_IN_GROUP = /not in (its|the) (sub)?group|not in G[12]|outside/;
 const [G1, G2] = [2, 4]; // The numbers of a point.
-
-function assertRefused(cause, ...args) {
-  const { status, stdout, stderr } = zkp(...args);
-  assert.notEqual(status, 0, `zkp ${args.join(" ")}`);
-  assert.match(stdout + stderr, cause, `zkp ${args.join(" ")}`);
-}
 
 // Returns the path of a copy in which one point is outside its group.
 function changed(name, section, offset, count) {
@@ -31,10 +24,7 @@ function* withEachPointOutside(name) {
     .map(([member, point]) => ({ [member]: outsideInJson(point) }));
   changes.push(...(json.IC ?? []).map((point, i) => ({ IC: replaced(json.IC, i, outsideInJson(point)) })));
   assert.ok(changes.length >= 3);
-  for (const change of changes) {
-    writeFileSync(file("outside.json"), JSON.stringify({ ...json, ...change }));
-    yield file("outside.json");
-  }
+  for (const change of changes) yield saved("outside.json", { ...json, ...change });
 }
 
 export async function checkSubgroups() {
@@ -47,8 +37,8 @@ export async function checkSubgroups() {
     const [key, proof] = [`${prefix}verification_key.json`, `${prefix}proof.json`];
     await check(`${system}: verify refuses each point of a proof or a key outside its group`, () => {
       zkpOk(system, "verify", testFile(key), signals, testFile(proof));
-      for (const path of withEachPointOutside(proof)) assertRefused(NOT_IN_GROUP, system, "verify", testFile(key), signals, path);
-      for (const path of withEachPointOutside(key)) assertRefused(NOT_IN_GROUP, system, "verify", path, signals, testFile(proof));
+      for (const path of withEachPointOutside(proof)) zkpRefuses(NOT_IN_GROUP, system, "verify", testFile(key), signals, path);
+      for (const path of withEachPointOutside(key)) zkpRefuses(NOT_IN_GROUP, system, "verify", path, signals, testFile(proof));
     });
   }
 
@@ -61,13 +51,13 @@ export async function checkSubgroups() {
       [6, G2],
     ]) {
       const path = changed("product.ptau", section, section === 6 ? 0 : 48 * count, count);
-      assertRefused(NOT_IN_GROUP, "powersoftau", "verify", path);
-      assertRefused(NOT_IN_GROUP, "powersoftau", "contribute", path, out, "-e=text");
-      assertRefused(NOT_IN_GROUP, "powersoftau", "prepare", "phase2", path, out);
+      zkpRefuses(NOT_IN_GROUP, "powersoftau", "verify", path);
+      zkpRefuses(NOT_IN_GROUP, "powersoftau", "contribute", path, out, "-e=text");
+      zkpRefuses(NOT_IN_GROUP, "powersoftau", "prepare", "phase2", path, out);
     }
-    assertRefused(NOT_IN_GROUP, "plonk", "setup", r1cs, changed("product.ptau", 2, 96, G1), out);
+    zkpRefuses(NOT_IN_GROUP, "plonk", "setup", r1cs, changed("product.ptau", 2, 96, G1), out);
     // The first three points are those of the domains with one and two rows.
-    assertRefused(NOT_IN_GROUP, "groth16", "setup", r1cs, changed("product.ptau", 12, 3 * 96, G1), out);
+    zkpRefuses(NOT_IN_GROUP, "groth16", "setup", r1cs, changed("product.ptau", 12, 3 * 96, G1), out);
   });
 
   await check("a key with a point outside its group is refused, or gives the proof of the unchanged key", () => {
@@ -84,11 +74,11 @@ export async function checkSubgroups() {
     for (const [section, offset, count] of places) {
       const path = changed("product.zkey", section, offset, count);
       assert.notEqual(zkp("zkey", "verify", r1cs, ptau, path).status, 0, `section ${section}`);
-      if (section <= 3) assertRefused(NOT_IN_GROUP, "zkey", "export", "verificationkey", path, out);
-      if (section >= 8) assertRefused(NOT_IN_GROUP, "zkey", "contribute", path, out, "-e=text");
+      if (section <= 3) zkpRefuses(NOT_IN_GROUP, "zkey", "export", "verificationkey", path, out);
+      if (section >= 8) zkpRefuses(NOT_IN_GROUP, "zkey", "contribute", path, out, "-e=text");
       const command = ["groth16", "prove", path, wtns, file("cleared.json"), file("cleared_signals.json")];
       if (section <= 3) {
-        assertRefused(NOT_IN_GROUP, ...command);
+        zkpRefuses(NOT_IN_GROUP, ...command);
       } else {
         zkpOk(...command);
         zkpOk("groth16", "verify", testFile("verification_key.json"), signals, file("cleared.json"));
@@ -103,12 +93,12 @@ export async function checkMixtures() {
   writeFileSync(file("large.json"), `["${R - 1n}"]`);
   await check("an error names the file at fault, if a key is cut off or has a point outside its group", () => {
     writeFileSync(file("cut.zkey"), readFileSync(testFile("product.zkey")).subarray(0, 3000));
-    assertRefused(/cut\.zkey: .*incomplete/, "groth16", "prove", file("cut.zkey"), testFile("product.wtns"), out, more);
-    assertRefused(/changed_product\.zkey: .*subgroup/, "zkey", "prepare", changed("product.zkey", 9, 0, G1), "--output", out);
+    zkpRefuses(/cut\.zkey: .*incomplete/, "groth16", "prove", file("cut.zkey"), testFile("product.wtns"), out, more);
+    zkpRefuses(/changed_product\.zkey: .*subgroup/, "zkey", "prepare", changed("product.zkey", 9, 0, G1), "--output", out);
   });
   for (const [one, other] of [
-    [testFile, productData],
-    [productData, testFile],
+    [testFile, testdata],
+    [testdata, testFile],
   ]) {
     await check(`files of two curves get an error that names both, with ${one === testFile ? "BLS12-381" : "BN254"} first`, () => {
       for (const args of [
@@ -128,11 +118,12 @@ export async function checkMixtures() {
         ["audit", one("product.zkey"), other("verification_key.json")],
         ["audit", one("product.zkey"), other("product.ptau")],
       ]) {
-        assertRefused(/BN254.*BLS12-381|BLS12-381.*BN254/, ...args);
+        const { status, stdout, stderr } = zkp(...args);
+        assert.ok(status !== 0 && /BN254.*BLS12-381|BLS12-381.*BN254/.test(stdout + stderr), `zkp ${args.join(" ")}`);
       }
     });
   }
   await check("FFLONK is refused for BLS12-381", () => {
-    assertRefused(/FFLONK exists only for the curve BN254/, "fflonk", "setup", testFile("product.r1cs"), testFile("product.ptau"), out);
+    zkpRefuses(/FFLONK exists only for the curve BN254/, "fflonk", "setup", testFile("product.r1cs"), testFile("product.ptau"), out);
   });
 }

@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { Q, R } from "../spelled.mjs";
+import { Q, R } from "../../harness/files.mjs";
 import { check, here } from "../tools.mjs";
 import { product, productJson } from "./places.mjs";
 

@@ -1,12 +1,12 @@
 // File arguments, options, and circom's log().
 import { strict as assert } from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
-import { basename } from "node:path";
 import { pathToFileURL } from "node:url";
 import { runInNewContext } from "node:vm";
 import * as snarkjs from "snarkjs";
-import { check, compileCircuit, file, zkpOk } from "../tools.mjs";
-import { inEach, printed, product, productData, productJson, witnessData, witnessOf } from "./places.mjs";
+import { testdata } from "../../harness/files.mjs";
+import { check, compileText, file, withKey } from "../tools.mjs";
+import { inEach, printed, product, productJson, witnessData, witnessOf } from "./places.mjs";
 
 const bytes = (path) => new Uint8Array(readFileSync(path));
 const foreign = (path) => runInNewContext("new Uint8Array(bytes)", { bytes: bytes(path) });
@@ -33,7 +33,7 @@ const inputs = { x: 3, y: 5 };
 const oneThread = { singleThread: true };
 
 async function resultsWith(library, form) {
-  const [wasm, zkey, wtns] = [product.wasm, product.zkey, productData("product.wtns")].map(form);
+  const [wasm, zkey, wtns] = [product.wasm, product.zkey, testdata("product.wtns")].map(form);
   return {
     witness: (await witnessOf(library, inputs, wasm)).data,
     values: await library.wtns.exportJson(wtns),
@@ -46,9 +46,7 @@ async function resultsWith(library, form) {
 // Its witness needs two pages.
 function compileWide() {
   const body = "signal input x; signal output y[132000]; y[0] <== x; y[131999] <== 132000 * x;";
-  writeFileSync(file("wide.circom"), `pragma circom 2.0.0; template Wide() { ${body} } component main = Wide();`);
-  compileCircuit(file("wide.circom"), "--O0");
-  return file("wide_js/wide.wasm");
+  return compileText("wide", `pragma circom 2.0.0; template Wide() { ${body} } component main = Wide();`, "--O0").wasm;
 }
 
 async function written(library, wasm) {
@@ -97,7 +95,7 @@ export async function checkFiles(places) {
         await assert.rejects(zkp.wtns.calculate(inputs, product.wasm, output), /to write to/);
       }
       await assert.rejects(witnessOf(zkp, inputs, file("missing.wasm")), { reason: "missing_file", subject: "wasm" });
-      await assert.rejects(zkp.wtns.exportJson(bytes(productData("product.wtns")).subarray(0, -1)), { reason: "damaged_file" });
+      await assert.rejects(zkp.wtns.exportJson(bytes(testdata("product.wtns")).subarray(0, -1)), { reason: "damaged_file" });
     });
   });
   await check("like snarkjs: takes its options, and inputs may change as soon as a call has begun", async () => {
@@ -114,7 +112,7 @@ export async function checkFiles(places) {
   });
   await check("like snarkjs: a witness in memory may be replaced as soon as prove has begun", () =>
     inEach(places, async (zkp) => {
-      const witness = { type: "mem", data: bytes(productData("product.wtns")) };
+      const witness = { type: "mem", data: bytes(testdata("product.wtns")) };
       const proof = zkp.groth16.prove(product.zkey, witness);
       witness.data = new Uint8Array();
       assert.deepEqual((await proof).publicSignals, productJson("public.json"));
@@ -122,25 +120,17 @@ export async function checkFiles(places) {
   );
 }
 
-function keyFor(r1cs) {
-  const zkey = file(`${basename(r1cs)}.zkey`);
-  zkpOk("groth16", "setup", r1cs, zkey);
-  return zkey;
-}
-
 function compileTalker() {
   const body = `signal input b; signal output c; c <== b * b;
     log(); log(" 100%d ", -b, "", c); log("last"); assert(b != 9);`;
-  writeFileSync(file("talker.circom"), `pragma circom 2.1.0; template T() { ${body} } component main = T();`);
-  compileCircuit(file("talker.circom"));
-  return { wasm: file("talker_js/talker.wasm"), zkey: keyFor(file("talker.r1cs")), inputs: { b: 7 } };
+  return { ...withKey(compileText("talker", `pragma circom 2.1.0; template T() { ${body} } component main = T();`)), inputs: { b: 7 } };
 }
 
 export async function checkLog(places) {
   const local = Object.fromEntries(Object.entries(places).filter(([name]) => name !== "server"));
   const inputs = { a: [1, 2, 3, 4, 5, 6], b: 7 };
   const talker = compileTalker();
-  const old = { wasm: witnessData("choose-0.5.46.wasm"), zkey: keyFor(witnessData("choose.r1cs")), inputs };
+  const old = withKey({ wasm: witnessData("choose-0.5.46.wasm"), r1cs: witnessData("choose.r1cs"), zkey: file("choose.zkey"), inputs });
   const circuits = [talker, { wasm: witnessData("weigh-2.0.3.wasm"), inputs }, old];
   await check("like snarkjs: circom's log() is printed, once", async () => {
     for (const { wasm, zkey, inputs } of circuits) {

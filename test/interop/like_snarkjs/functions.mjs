@@ -2,18 +2,18 @@
 // one accepts the rest.
 import { strict as assert } from "node:assert";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import * as snarkjs from "snarkjs";
+import { R, sectionsOf, testdata } from "../../harness/files.mjs";
+import { ourTemplates, theirTemplates } from "../../harness/programs.mjs";
 import loadSymbols from "../node_modules/snarkjs/src/loadsyms.js";
 import { functionsOf } from "../counterparts.mjs";
-import { R } from "../spelled.mjs";
-import { check, compileCircuit, file, here } from "../tools.mjs";
-import { printed, product, productData, witnessData, witnessOf } from "./places.mjs";
+import { check, compileText, file, saved } from "../tools.mjs";
+import { printed, product, witnessData, witnessOf } from "./places.mjs";
 
 const SYSTEMS = ["groth16", "plonk", "fflonk"];
 const BEACON = ["a beacon", "00ff0102", 10];
 const INPUTS = { x: 3, y: 5 };
-const r1cs = productData("product.r1cs");
+const r1cs = testdata("product.r1cs");
 
 const mem = () => ({ type: "mem" });
 /** In the arguments of same(): a file to write. */
@@ -58,13 +58,9 @@ async function assertLogged(hash, path, ...files) {
 /** With two neighbouring points of a section exchanged: in memory, and in a file. zkp words their errors differently. */
 function withPointsSwapped({ data }, section, name) {
   const bytes = Buffer.from(data);
-  let at = 12;
-  while (bytes.readUInt32LE(at) !== section) at += 12 + bytes.readUInt32LE(at + 4);
-  const [first, second] = [at + 12 + 64, at + 12 + 128];
-  bytes.set(data.subarray(first, second), second);
-  bytes.set(data.subarray(second, second + 64), first);
-  writeFileSync(file(name), bytes);
-  return [{ type: "mem", data: new Uint8Array(bytes) }, file(name)];
+  const points = sectionsOf(bytes).get(section);
+  points.set(Buffer.concat([points.subarray(128, 192), points.subarray(64, 128)]), 64);
+  return [{ type: "mem", data: new Uint8Array(bytes) }, saved(name, bytes)];
 }
 
 async function checkPowers(zkp) {
@@ -151,8 +147,7 @@ async function checkSystem(zkp, system, zkey) {
   const statement = [theirs.proof, theirs.publicSignals];
   await same(zkp, `${system}.exportSolidityCallData`, ...(system === "fflonk" ? statement.reverse() : statement));
 
-  for (const folder of ["node_modules/snarkjs/templates", "../../api/solidity"]) {
-    const templates = { [system]: readFileSync(join(here, folder, `verifier_${system}.sol.ejs`), "utf8") };
+  for (const templates of [theirTemplates(system), ourTemplates(system)]) {
     assert.match(await same(zkp, "zKey.exportSolidityVerifier", zkey, templates), /function verifyProof/);
     if (system === "fflonk") await same(zkp, "fflonk.exportSolidityVerifier", { ...key }, templates);
   }
@@ -166,8 +161,7 @@ template Main() { signal input x; signal output y; signal output z; y <== Gate(7
 component main = Main();`;
 
 async function checkConstraints(zkp) {
-  writeFileSync(file("gates.circom"), WITH_GATES);
-  compileCircuit(file("gates.circom"));
+  compileText("gates", WITH_GATES);
   const symbols = await loadSymbols(file("gates.sym"));
   const infoOf = async (library, path) => {
     const logger = newLogger();
@@ -189,7 +183,7 @@ async function checkWitnesses(zkp) {
   writeFileSync(file("wrong.wtns"), wrong);
   for (const [one, verdict] of [
     [witness, true],
-    [productData("product.wtns"), true],
+    [testdata("product.wtns"), true],
     [wrong, false],
     [file("wrong.wtns"), false],
   ]) {

@@ -3,11 +3,11 @@ import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import * as snarkjs from "snarkjs";
-import { R } from "../spelled.mjs";
+import { R, testdata } from "../../harness/files.mjs";
 import { check } from "../tools.mjs";
-import { inEach, printed, product, productData, productJson, witnessOf } from "./places.mjs";
+import { inEach, printed, product, productJson, witnessOf } from "./places.mjs";
 
-const data = (name) => productData(`bls12381/${name}`);
+const data = (name) => testdata(`bls12381/${name}`);
 const [r1cs, wasm, ptau] = ["r1cs", "wasm", "ptau"].map((kind) => data(`product.${kind}`));
 const SYSTEMS = {
   groth16: { zkey: data("product.zkey"), key: productJson("bls12381/verification_key.json") },
@@ -64,7 +64,7 @@ export async function checkOtherCurve(provers, withSnarkjs) {
     inEach(local, async ({ groth16 }) => {
       for (const call of [
         () => groth16.fullProve(inputs, wasm, product.zkey),
-        () => groth16.prove(SYSTEMS.groth16.zkey, productData("product.wtns")),
+        () => groth16.prove(SYSTEMS.groth16.zkey, testdata("product.wtns")),
       ]) {
         await assert.rejects(call, { message: /BN254.*BLS12-381|BLS12-381.*BN254/ });
       }

@@ -4,21 +4,14 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, wri
 import { dirname, join, resolve } from "node:path";
 import { mock } from "node:test";
 import { pathToFileURL } from "node:url";
-import { file, here, skip, zkpProgram } from "../tools.mjs";
+import { jsonIn, testdata, top } from "../../harness/files.mjs";
+import { zkpProgram } from "../../harness/programs.mjs";
+import { file, here, skip } from "../tools.mjs";
 
-const top = join(here, "../..");
-export const witnessData = (name) => join(top, "test/data/programs", name);
-export const productData = (name) => join(top, "test/data", name);
-export const productJson = (name) => JSON.parse(readFileSync(productData(name), "utf8"));
+export const witnessData = (name) => testdata(`programs/${name}`);
+export const productJson = (name) => jsonIn(testdata(name));
 /** z = x * y * x + 3 */
-export const product = { wasm: productData("product.wasm"), zkey: productData("product.zkey") };
-
-/** The files of the client that a page without a bundler needs, by their names. */
-export function scriptsForPages() {
-  const dist = join(top, "clients/js/dist");
-  const names = readdirSync(dist).filter((name) => /^(snarkjs\.min|zkp-wasm.*)\.js$/.test(name));
-  return Object.fromEntries(names.map((name) => [name, readFileSync(join(dist, name))]));
-}
+export const product = { wasm: testdata("product.wasm"), zkey: testdata("product.zkey") };
 
 /** Makes a copy of the client what it is if emscripten was missing when it was built. */
 export function removeWasm(installed) {
@@ -62,7 +55,7 @@ async function makePlace(folder, { addon, hasWasm, hasSnarkjs, url, env = {} }, 
 
 export async function makePlaces(url, { hasSnarkjs }) {
   const addon = resolve(dirname(zkpProgram), "../lib/zkp.node");
-  const env = { ZKP_PROGRAM: resolve(zkpProgram) };
+  const env = { ZKP_PROGRAM: zkpProgram };
   if (!existsSync(addon)) skip(`like snarkjs, with the addon: there is no ${addon}`);
   const wanted = {
     native: existsSync(addon) ? [{ addon, env }, { place: "native" }] : [{ hasWasm: true, env }, { place: "wasm" }],

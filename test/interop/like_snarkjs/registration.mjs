@@ -2,14 +2,15 @@
 import { strict as assert } from "node:assert";
 import { mkdirSync } from "node:fs";
 import * as snarkjs from "snarkjs";
+import { testdata } from "../../harness/files.mjs";
 import { check, file, zkpOk } from "../tools.mjs";
-import { product, productData, productJson, witnessData } from "./places.mjs";
+import { product, productJson, witnessData } from "./places.mjs";
 
 let keys = 0;
 function newKey(name) {
   const folder = file(`key${++keys}`);
   mkdirSync(folder);
-  zkpOk("groth16", "setup", productData("product.r1cs"), `${folder}/${name}`);
+  zkpOk("groth16", "setup", testdata("product.r1cs"), `${folder}/${name}`);
   return `${folder}/${name}`;
 }
 
@@ -68,7 +69,7 @@ export async function checkRegistration({ groth16 }, url) {
   });
   await check("registration: groth16.prove names a command, after which it works", async () => {
     const zkey = newKey("unknown.zkey");
-    const proveWitness = () => groth16.prove(zkey, productData("product.wtns"));
+    const proveWitness = () => groth16.prove(zkey, testdata("product.wtns"));
     const error = await proveWitness().catch((error) => error);
     assert.equal(error.code, "not_found");
     const words = /`zkp (.*)`/.exec(error.message)[1].split(" ");

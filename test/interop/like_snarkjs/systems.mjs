@@ -1,9 +1,10 @@
 // PLONK and FFLONK work wherever Groth16 does.
 import { strict as assert } from "node:assert";
 import * as snarkjs from "snarkjs";
-import { R, respelled } from "../spelled.mjs";
+import { R, testdata } from "../../harness/files.mjs";
+import { respelled } from "../spelled.mjs";
 import { check } from "../tools.mjs";
-import { inEach, product, productData } from "./places.mjs";
+import { inEach, product } from "./places.mjs";
 
 const INPUTS = { x: 3, y: 5 };
 
@@ -16,7 +17,7 @@ export async function checkSystems(provers, nowhere, keys) {
       inEach(provers, async (zkp) => {
         const full = await zkp[system].fullProve(INPUTS, product.wasm, keys[system]);
         assert.deepEqual(full.publicSignals, ["48"]);
-        for (const { proof, publicSignals } of [full, await zkp[system].prove(keys[system], productData("product.wtns"))]) {
+        for (const { proof, publicSignals } of [full, await zkp[system].prove(keys[system], testdata("product.wtns"))]) {
           assert.equal(await snarkjs[system].verify(key, publicSignals, proof), true);
         }
         statements[system] = [key, full.publicSignals, full.proof];
@@ -52,7 +53,7 @@ export async function checkSystems(provers, nowhere, keys) {
       ]) {
         const error = { code: "invalid_argument", message: RegExp(`use the functions of ${other}$`) };
         await assert.rejects(zkp[system].fullProve(INPUTS, product.wasm, keys[other]), error);
-        await assert.rejects(zkp[system].prove(keys[other], productData("product.wtns")), error);
+        await assert.rejects(zkp[system].prove(keys[other], testdata("product.wtns")), error);
         await assert.rejects(zkp[system].verify(await zkp.zKey.exportVerificationKey(keys[other]), [], {}), error);
       }
     }),

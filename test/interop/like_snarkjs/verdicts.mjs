@@ -1,7 +1,8 @@
 // The addon and WebAssembly give the same verdicts, and the witnesses of the calculator in JavaScript.
 // ../spellings.mjs compares these with snarkjs.
 import { strict as assert } from "node:assert";
-import { Q, R, respelled } from "../spelled.mjs";
+import { Q, R } from "../../harness/files.mjs";
+import { respelled } from "../spelled.mjs";
 import { check } from "../tools.mjs";
 import { inEach, printed, product, productJson, witnessData, witnessOf } from "./places.mjs";
 
@@ -18,6 +19,7 @@ function statements() {
   ];
   const withProof = (verdict) => (changed) => [verdict, key, signals, { ...proof, ...changed }];
   const withKey = (verdict) => (changed) => [verdict, { ...key, ...changed }, signals, proof];
+  const otherZ = [...proof.pi_b.slice(0, 2), ["1", "1"]];
   const offCurve = ["1", "1", "1"];
   return [
     ...spellings.map((spell) => [true, ...respelled([key, signals, proof], spell)]),
@@ -30,10 +32,10 @@ function statements() {
       other,
       proof,
     ]),
-    ...[[x + Q, y, 1], [x, y, 1, 1], [x], [0, 1, 0], [0, 0], offCurve, proof.pi_c, "text", undefined].map((pi_a) =>
+    ...[[x + Q, y, 1], [x, y, 2], [x, y, 1, 1], [x], [0, 1, 0], [0, 0], offCurve, proof.pi_c, "text", undefined].map((pi_a) =>
       withProof(false)({ pi_a }),
     ),
-    ...[proof.pi_a, key.vk_beta_2, proof.pi_b.map(([a, b]) => [b, a])].map((pi_b) => withProof(false)({ pi_b })),
+    ...[proof.pi_a, key.vk_beta_2, proof.pi_b.map(([a, b]) => [b, a]), otherZ].map((pi_b) => withProof(false)({ pi_b })),
     [false, key, signals, null],
     ...[{ vk_delta_2: key.vk_gamma_2 }, { vk_alpha_1: [0, 1, 0] }].map(withKey("an error")), // Anyone can forge proofs for these.
     withKey(false)({ IC: [] }),

@@ -1,8 +1,9 @@
 // Changes each part of each file of an audit in turn. The audit must fail, or list that part as not checked.
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
-import { check, file, zkpOk } from "../tools.mjs";
-import { reportOf, saved, sectionsOf, seed, seededBelow, testdata } from "./files.mjs";
+import { sectionsOf, testdata } from "../../harness/files.mjs";
+import { check, file, reportOf, saved, zkpOk } from "../tools.mjs";
+import { seed, seededBelow } from "./seeded.mjs";
 
 // Each generator yields the changed content, and the words with which the audit may list the part.
 function* changedSections(original, pointBytes) {

@@ -1,8 +1,8 @@
 // One file of each kind, with the words that name it. Those of gnark, arkworks and circom's C++ have only their layout.
-import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { file, zkpOk } from "../tools.mjs";
-import { jsonIn, saved, seededBytes, testdata } from "./files.mjs";
+import { digestOf, jsonIn, testdata } from "../../harness/files.mjs";
+import { file, saved, zkpOk } from "../tools.mjs";
+import { seededBytes } from "./seeded.mjs";
 
 const big = (value, size) => Buffer.from(value.toString(16).padStart(2 * size, "0"), "hex");
 const little = (value) => big(value, 8).reverse();
@@ -95,7 +95,7 @@ export function filesOfNetworks(networks, files) {
     zkpOk("circuit", "add", "c", "--url", url, "--zkey", zkey, "--wasm", wasm);
     return JSON.parse(zkpOk("operator", "--data-dir", folder, "--name", `operator${i}`, "--url", url));
   });
-  const c = { wasm, r1cs, verification_key: key, zkey: `sha256:${createHash("sha256").update(readFileSync(zkey)).digest("hex")}` };
+  const c = { wasm, r1cs, verification_key: key, zkey: digestOf(readFileSync(zkey)) };
   const signed = `${networks[0].folder}_proof`;
   zkpOk("proof", "submit", "c", "--url", networks[0].url, "--inputs", inputs, "--output", signed);
   return {

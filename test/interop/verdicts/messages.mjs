@@ -1,11 +1,11 @@
 // Messages that name the real cause of a common mistake, and files that need no message at all.
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import * as snarkjs from "snarkjs";
-import { check, compileCircuit, file, here, readJson, zkp, zkpOk } from "../tools.mjs";
+import { jsonIn, sectionsOf, testdata } from "../../harness/files.mjs";
+import { theirTemplates } from "../../harness/programs.mjs";
+import { check, compileText, file, kindsOf, readJson, reportOf, saved, zkp, zkpOk } from "../tools.mjs";
 import { filesOfEachKind } from "./file_kinds.mjs";
-import { jsonIn, kindsOf, reportOf, saved, sectionsOf, testdata } from "./files.mjs";
 
 const textsOf = (curve) => ["verification_key", "public", "proof"].map((name) => testdata(`${name}.json`, curve));
 
@@ -69,8 +69,7 @@ async function checkContractsOfSnarkjs() {
     ["groth16", "product.zkey"],
     ["plonk", "product_plonk.zkey"],
   ]) {
-    const template = readFileSync(join(here, `node_modules/snarkjs/templates/verifier_${system}.sol.ejs`), "utf8");
-    const contract = await snarkjs.zKey.exportSolidityVerifier(testdata(name, "bls12381"), { [system]: template });
+    const contract = await snarkjs.zKey.exportSolidityVerifier(testdata(name, "bls12381"), theirTemplates(system));
     assert.deepEqual(kindsOf(reportOf("audit", saved("theirs.sol", `/*${" ".repeat(5000)}*/${contract}`))), ["wrong_curve"]);
   }
 }
@@ -100,9 +99,8 @@ function checkForeignFiles() {
 }
 
 async function checkOtherCompilations() {
-  compileCircuit(
-    saved("sum.circom", "pragma circom 2.0.0; template T() { signal input a; signal output c <== a * a - 1; } component main = T();"),
-  );
+  const source = "pragma circom 2.0.0; template T() { signal input a; signal output c <== a * a - 1; } component main = T();";
+  compileText("sum", source);
   for (const command of [
     ["zkey", "verify"],
     ["audit", "--trust-ptau"],
@@ -112,7 +110,7 @@ async function checkOtherCompilations() {
   }
   // The scalars of Grumpkin are the coordinates of BN254, and those of Goldilocks have 8 bytes.
   for (const prime of ["goldilocks", "grumpkin"]) {
-    compileCircuit(file("sum.circom"), "--prime", prime);
+    compileText("sum", source, "--prime", prime);
     const lines = [];
     await snarkjs.r1cs.info(file("sum.r1cs"), { info: (line) => lines.push(`${line}\n`) });
     assert.equal(zkpOk("r1cs", "info", file("sum.r1cs")), lines.join(""));

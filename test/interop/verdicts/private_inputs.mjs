@@ -1,11 +1,10 @@
 // Neither a message nor a failure tells a private input.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { readFileSync, symlinkSync } from "node:fs";
-import { resolve } from "node:path";
+import { readFileSync } from "node:fs";
+import { sectionsOf, testdata } from "../../harness/files.mjs";
 import { outsideInFile } from "../bls12_381/curve.mjs";
-import { check, compileCircuit, file, zkp, zkpOk, zkpProgram } from "../tools.mjs";
-import { saved, sectionsOf, testdata } from "./files.mjs";
+import { check, compileText, file, linkNamedSnarkjs, saved, zkp, zkpOk } from "../tools.mjs";
 
 const SECRET = "918273645546372819";
 const outputOf = ({ stdout, stderr }) => stdout + stderr;
@@ -37,10 +36,9 @@ function checkInlineInputs() {
 }
 
 function checkDebugAsSnarkjs() {
-  compileCircuit(saved("pin.circom", "pragma circom 2.0.0; template T() { signal input pin; pin * pin === 4; } component main = T();"));
-  symlinkSync(resolve(zkpProgram), file("snarkjs"));
+  compileText("pin", "pragma circom 2.0.0; template T() { signal input pin; pin * pin === 4; } component main = T();");
   const words = ["wtns", "debug", file("pin_js/pin.wasm"), saved("pin.json", { pin: SECRET }), file("pin.wtns"), file("pin.sym")];
-  const output = outputOf(spawnSync(file("snarkjs"), words, { encoding: "utf8" }));
+  const output = outputOf(spawnSync(linkNamedSnarkjs(), words, { encoding: "utf8" }));
   assert.ok(output.includes("main.pin") && !/\d{12}/.test(output), output);
   assert.ok(zkp(...words).stdout.includes(SECRET));
 }

@@ -2,14 +2,14 @@
 import { strict as assert } from "node:assert";
 import { copyFileSync, readFileSync, renameSync } from "node:fs";
 import * as snarkjs from "snarkjs";
+import { sectionsOf, testdata } from "../../harness/files.mjs";
 import { withDev } from "../../harness/network.mjs";
-import { check, file, zkp, zkpOk } from "../tools.mjs";
-import { kindsOf, reportOf, saved, sectionsOf, testdata } from "./files.mjs";
+import { check, file, kindsOf, reportOf, saved, zkp, zkpOk } from "../tools.mjs";
 
 const BEACON = null;
 
 /** A step is a beacon, or the secrets of one contribution. A missing secret is random. */
-async function contribute({ Fr }, path, steps) {
+export async function contributeWeakly({ Fr }, path, steps) {
   const [command, library] = path.endsWith(".zkey") ? ["zkey", snarkjs.zKey] : ["powersoftau", snarkjs.powersOfTau];
   for (const step of steps) {
     if (step === BEACON) {
@@ -26,7 +26,7 @@ async function contribute({ Fr }, path, steps) {
 
 async function checkPhase2(curve, r1cs, ptau) {
   const [{ Fr }, x] = [curve, curve.Fr.random()];
-  const keyOf = (...steps) => (copyFileSync(file("first.zkey"), file("weak.zkey")), contribute(curve, file("weak.zkey"), steps));
+  const keyOf = (...steps) => (copyFileSync(file("first.zkey"), file("weak.zkey")), contributeWeakly(curve, file("weak.zkey"), steps));
   for (const steps of [
     [[Fr.e(2)], [Fr.e(100_000)], BEACON],
     [[x], BEACON, [Fr.inv(x)], BEACON],
@@ -47,7 +47,7 @@ async function checkPhase1(curve) {
     [onlyBeta(x), BEACON, onlyBeta(Fr.inv(x)), BEACON],
   ]) {
     zkpOk("powersoftau", "new", curve.name, "1", file("weak.ptau"));
-    const powers = await contribute(curve, file("weak.ptau"), steps);
+    const powers = await contributeWeakly(curve, file("weak.ptau"), steps);
     assert.deepEqual(kindsOf(reportOf("audit", powers)), ["guessed_secret", "weak_contribution"]);
     assert.equal(reportOf("powersoftau", "verify", powers).error.reason, "unsafe_key");
   }
@@ -63,7 +63,7 @@ function withRecordOf(key, other) {
 
 async function checkLabels(curve, r1cs, ptau) {
   const first = file("first.zkey");
-  const keyOf = (name, ...steps) => contribute(curve, saved(name, readFileSync(first)), steps);
+  const keyOf = (name, ...steps) => contributeWeakly(curve, saved(name, readFileSync(first)), steps);
   const [good, weak] = [await keyOf("kept.zkey", [], BEACON), await keyOf("weak.zkey", [curve.Fr.e(2)], BEACON)];
   await withDev(file(`labels_${curve.name}`), async (url) => {
     const circuit = (...words) => zkp("circuit", ...words, "--url", url);

@@ -1,6 +1,5 @@
 // Gives each kind of file to each argument that takes a file. The error must name that file and its kind, and no curve.
 import { strict as assert } from "node:assert";
-import { once } from "node:events";
 import { rmSync } from "node:fs";
 import { startDev } from "../../harness/network.mjs";
 import { check, file, zkp } from "../tools.mjs";
@@ -117,5 +116,5 @@ export async function checkWrongFiles(curve) {
     console.log(`${curve}: ${Object.keys(files).length} kinds, ${commands.length} commands, ${results.length} runs`);
     assert.ok(!results.some(Boolean), results.filter(Boolean).join("\n"));
   });
-  await Promise.all(networks.map(({ child }) => (child.kill(), once(child, "close"))));
+  await Promise.all(networks.map(({ stop }) => stop()));
 }
