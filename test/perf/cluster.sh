@@ -5,7 +5,7 @@
 #
 # In each round, one prover for each core runs alone, and then the cluster. No key is prepared. The circuit is merkle_proof,
 # by default of the depth whose proof takes about 100 ms on one thread. Above 64, it is merkle_tree with DEPTH leaves.
-# Prints the medians of the rounds, and their ranges. ZKP_BIN_DIR names the programs of another build.
+# Prints the medians of the rounds, and their ranges.
 # The provers alone verify their proofs, but calculate no witnesses. Run nothing else meanwhile.
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)

@@ -13,7 +13,7 @@ fi
 base=$(cd "$1" && pwd) new=$(cd "$2" && pwd) rounds=${3:-5}
 top=$(cd "$(dirname "$0")/../.." && pwd)
 source "$top/test/harness/temporary_cluster.sh"
-reserve_default_ports
+reserve_free_ports
 temporary_cluster
 work=$cluster_scratch
 
