@@ -299,7 +299,7 @@ base::Status run(const GatewaySettings& settings, cli::SignalStop& signals) {
 }  // namespace zkp::apps
 
 int main(int argc, char** argv) {
-  zkp::apps::Settings settings;
+  zkp::apps::GatewaySettings settings;
   return zkp::cli::run_service(
       argc, argv, "zkp-api-gateway", "Serves the HTTP API and the dashboard of a cluster",
       [&](CLI::App& app) { zkp::apps::declare(app, settings); },

@@ -263,7 +263,7 @@ base::Status run(const CoordinatorSettings& settings, cli::SignalStop& signals) 
 }  // namespace zkp::apps
 
 int main(int argc, char** argv) {
-  zkp::apps::Settings settings;
+  zkp::apps::CoordinatorSettings settings;
   return zkp::cli::run_service(
       argc, argv, "zkp-coordinator",
       "A node of the Raft cluster; the leader assigns tasks to workers",

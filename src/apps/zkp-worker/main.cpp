@@ -251,7 +251,7 @@ base::Status run(const WorkerSettings& settings, const Storage& storage,
 }  // namespace zkp::apps
 
 int main(int argc, char** argv) {
-  zkp::apps::Settings settings;
+  zkp::apps::WorkerSettings settings;
   zkp::cli::ReadyNotification ready;  // The constructor opens a socket, which the sandbox bans.
   zkp::apps::Storage storage;         // The constructor loads libcurl, which the sandbox bans too.
   return zkp::cli::run_service(

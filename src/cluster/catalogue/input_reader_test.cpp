@@ -33,8 +33,8 @@ void expect_refused(const Wrong& wrong) {
     pointers.push_back(detail.pointer);
     EXPECT_FALSE(detail.detail.empty());
   }
-  EXPECT_THAT(pointers, testing::ElementsAreArray(wrong.pointers)) << shape.error().message;
-  EXPECT_THAT(shape.error().message, testing::HasSubstr(wrong.pointers[0]));
+  EXPECT_THAT(pointers, ::testing::ElementsAreArray(wrong.pointers)) << shape.error().message;
+  EXPECT_THAT(shape.error().message, ::testing::HasSubstr(wrong.pointers[0]));
 }
 
 TEST(Inputs, ReportsEachWrongPositionalInput) {
@@ -148,9 +148,9 @@ TEST(Inputs, ErrorsContainNoPrivateValues) {
       const Inputs inputs = testing::positional({}, testing::Texts(count, secret));
       const base::Result<Shape> shape = shape_of(entry.name, inputs);
       ASSERT_FALSE(shape.ok());
-      EXPECT_THAT(shape.error().message, testing::Not(testing::HasSubstr("9876543210")));
+      EXPECT_THAT(shape.error().message, ::testing::Not(::testing::HasSubstr("9876543210")));
       for (const base::ErrorDetail& detail : shape.error().details) {
-        EXPECT_THAT(detail.detail, testing::Not(testing::HasSubstr("9876543210")));
+        EXPECT_THAT(detail.detail, ::testing::Not(::testing::HasSubstr("9876543210")));
       }
     }
   }

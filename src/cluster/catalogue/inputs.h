@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "prover/circom/witness.h"
+#include "prover/math/field/field.h"
 #include "statement/catalogue_entry.h"
 #include "statement/shape.h"
 

@@ -266,14 +266,14 @@ struct LeaderWork::EffectVisitor {
                                       now()));
     base::log_info(log_fields(e.ref), "The attempt ended without a result; the task waits again{}",
                    e.failure ? ": " + e.failure->message : "");
-    return answer(scheduler::AttemptEnded{e.ref});
+    return answer(scheduler::AttemptClosed{e.ref});
   }
 
   Result<Answers> operator()(const scheduler::Fail& e) const {
     ZKP_TRY(const store::Outcome outcome,
             store().tasks().fail(term, e.ref.task, e.ref.attempt, e.failure, now()));
     if (outcome == store::Outcome::applied) work.ended_.failed(log_fields(e.ref), e.failure);
-    return answer(scheduler::AttemptEnded{e.ref});
+    return answer(scheduler::AttemptClosed{e.ref});
   }
 
   Result<Answers> operator()(const scheduler::Survey& e) const {

@@ -208,7 +208,7 @@ void Scheduler::handle(InFlightListed& event) {
 
 void Scheduler::handle(ListFailed&) { compared_.reset(); }
 
-void Scheduler::handle(AttemptEnded& event) {
+void Scheduler::handle(AttemptClosed& event) {
   if (const Flight* flight = find(event.ref); flight && flight->phase == Phase::ending) {
     note_change({.names = {flight->project}});
     drop(event.ref.task);

@@ -92,11 +92,11 @@ struct StoreModel {
   Answer operator()(const Requeue& e) const {
     task::release(world.rows.at(e.ref.task), e.ref.attempt,
                   {e.not_before, e.failure, e.memory_floor_bytes, e.is_loss}, kTerm, world.now);
-    return AttemptEnded{e.ref};
+    return AttemptClosed{e.ref};
   }
   Answer operator()(const Fail& e) const {
     task::fail(world.rows.at(e.ref.task), e.ref.attempt, e.failure, world.now);
-    return AttemptEnded{e.ref};
+    return AttemptClosed{e.ref};
   }
   Answer operator()(const Survey& e) const {
     Surveyed surveyed;

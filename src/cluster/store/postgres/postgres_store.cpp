@@ -9,11 +9,11 @@ namespace {
 
 constexpr int kMaxTakeovers = 3;  // The number of tries in one take_leadership().
 
-constexpr Query kTakeLeadership{"start_term", "SELECT start_term($1)"};
+constexpr PgQuery kTakeLeadership{"start_term", "SELECT start_term($1)"};
 // Terminates the connections of a previous leader that block a new one.
-constexpr Query kEvictLeaders{"evict_leaders", "SELECT evict_leaders()"};
-constexpr Query kLastTerm{"last_term", "SELECT term FROM leadership"};
-constexpr Query kNoteRestore{"note_restore", "SELECT note_restore()"};
+constexpr PgQuery kEvictLeaders{"evict_leaders", "SELECT evict_leaders()"};
+constexpr PgQuery kLastTerm{"last_term", "SELECT term FROM leadership"};
+constexpr PgQuery kNoteRestore{"note_restore", "SELECT note_restore()"};
 
 class PostgresStore final : public Store {
  public:
@@ -57,7 +57,7 @@ class PostgresStore final : public Store {
   }
 
  private:
-  Database database_;
+  PgDatabase database_;
   const std::unique_ptr<TaskStore> tasks_ = make_tasks(database_);
   const std::unique_ptr<CircuitStore> circuits_ = make_circuits(database_);
   const std::unique_ptr<AccountStore> accounts_ = make_accounts(database_);

@@ -39,7 +39,7 @@ class Params {
   [[nodiscard]] std::size_t size_bytes() const { return size_bytes_; }
 
  private:
-  friend class Connection;
+  friend class PgConnection;
   struct Value {
     std::string bytes;
     bool is_null, binary;
