@@ -33,7 +33,7 @@ inline std::string wrap_first_line(std::string_view statement) {
 inline void expect_current_schema_file(const std::string& driver,
                                        const std::vector<std::string>& statements) {
   const std::string command = fmt::format(
-      "ZKP_WRITE_SCHEMA=1 build/release/bin/network_store_{}_test --gtest_filter='*SchemaFile*'",
+      "ZKP_WRITE_SCHEMA=1 build/release/bin/cluster_store_{}_test --gtest_filter='*SchemaFile*'",
       driver);
   std::string text = fmt::format(
       "-- The schema after all migrations, for reading only. The migrations beside it have the "
