@@ -6,15 +6,15 @@ import json
 import os
 import re
 from collections.abc import Callable
+from pathlib import Path
 
 import pytest
 import yaml
 from harness import TOP, run
 from kube import CHART, guide_block, name_of
 from policies import Peer, allows
-from rendering import DATABASE, Object, find, objects_for, template
+from rendering import DATABASE, MANIFESTS, Object, find, objects_for, overlay, template
 
-MANIFESTS = TOP / "deployments/kubernetes"
 Render = Callable[..., list[Object]]
 IDS = {"runAsUser": 1000680000, "runAsGroup": 0, "fsGroup": 1000680001}
 LISTENER = {"name": "public", "namespace": "gateways", "sectionName": "https"}
@@ -134,7 +134,7 @@ def comparable(objects):
 
 
 @pytest.mark.parametrize(
-    ("overlay", "components", "values"),
+    ("name", "components", "values"),
     [
         ("staging", [], [STAGING]),
         ("production", [], [PRODUCTION]),
@@ -142,11 +142,8 @@ def comparable(objects):
         ("fleet", list(COMPONENTS), [PRODUCTION, FLEET, *COMPONENTS.values()]),
     ],
 )
-def test_an_overlay_has_the_objects_of_the_chart(render, tmp_path, overlay, components, values):
-    paths = {"resources": [f"overlays/{overlay}"], "components": [f"components/{name}" for name in components]}
-    kustomization = {key: [os.path.relpath(MANIFESTS / path, tmp_path) for path in paths[key]] for key in paths}
-    (tmp_path / "kustomization.yaml").write_text(json.dumps(kustomization))
-    objects = list(yaml.safe_load_all(run("kubectl", "kustomize", tmp_path)))
+def test_an_overlay_has_the_objects_of_the_chart(render, tmp_path, name, components, values):
+    objects = overlay(tmp_path, name, *components)
     order = [variable["name"] for variable in pods_of(objects)["api-gateway"]["spec"]["containers"][0]["env"]]
     assert order.index("NAMESPACE") < order.index("ZKP_PUBLIC_URL"), "a variable can only refer to an earlier one"
     of_overlay = comparable(objects)
@@ -156,6 +153,29 @@ def test_an_overlay_has_the_objects_of_the_chart(render, tmp_path, overlay, comp
         assert of_overlay["NetworkPolicy", "api-gateway"]["ingress"][0].pop("from")
     for key, spec in of_overlay.items():
         assert spec == of_chart[key], key
+    missing_policies = [policy for kind, policy in of_chart.keys() - of_overlay.keys() if kind == "NetworkPolicy"]
+    assert [policy for policy in missing_policies if not re.search("zkp-|toolbox|test-", policy)] == []
+
+
+def test_the_autoscaler_of_the_base_wants_a_slot_for_each_task(tmp_path: Path) -> None:
+    objects = overlay(tmp_path, "staging")
+    (metric,) = find(objects, "HorizontalPodAutoscaler", "worker")["spec"]["metrics"]
+    assert metric["external"]["target"]["averageValue"] == settings_of(objects, "worker")["ZKP_SLOTS"]
+
+
+def test_an_autoscaler_wants_the_work_of_its_pool_done_in_a_minute(render: Render) -> None:
+    objects = render(EVERYTHING, {"pools": {"large": {"slots": 3}}})
+    trigger = find(objects, "ScaledObject", "worker-large")["spec"]["triggers"][0]["metadata"]
+    assert 'pool="large"' in trigger["query"] and trigger["threshold"] == "180"
+    assert pods_of(objects)["worker-large"]["spec"]["containers"][0]["resources"]["requests"]["memory"] == "32Gi"
+    assert "large=32768" in settings_of(objects, "api-gateway")["ZKP_POOLS"].split(",")
+
+
+def test_the_programs_are_confined_more_than_pod_security_demands(render: Render) -> None:
+    pods = pods_of(render(EVERYTHING))
+    for spec in (pods[name]["spec"] for name in ("coordinator", "api-gateway", "worker", "worker-large")):
+        assert spec["automountServiceAccountToken"] is False
+        assert all(one["securityContext"]["readOnlyRootFilesystem"] for one in spec["containers"] + spec["initContainers"])
 
 
 def test_both_ways_begin_with_the_same_members(render):
@@ -259,11 +279,15 @@ def test_all_images_come_from_the_registry(render):
 
 
 @pytest.mark.parametrize("memory", ["1Gi", "4Gi", "5Gi", "32Gi"])
-def test_a_worker_asks_for_no_more_of_its_nodes_disk_than_autopilot_allows(render, memory):
-    spec = pods_of(render(DATABASE, {"worker": {"memory": memory}}))["worker"]["spec"]
+def test_a_worker_has_room_for_its_keys_but_no_more_of_its_nodes_disk_than_autopilot_allows(render, memory):
+    objects = render(DATABASE, {"worker": {"memory": memory}})
+    spec, settings = pods_of(objects)["worker"]["spec"], settings_of(objects, "worker")
     limit = spec["containers"][0]["resources"]["limits"].get("ephemeral-storage")
     volume = next(volume for volume in spec["volumes"] if volume["name"] == "data")
     assert int(limit.removesuffix("Gi")) <= 10 if "emptyDir" in volume else limit is None
+    if limit:  # The keys of running proofs fit into the memory, and are on the disk before old ones are removed.
+        needed_mib = int(settings["ZKP_KEY_DISK_MIB"]) + (int(memory.removesuffix("Gi")) << 10)
+        assert all(int(size.removesuffix("Gi")) << 10 > needed_mib for size in (limit, volume["emptyDir"]["sizeLimit"]))
 
 
 @pytest.mark.parametrize("credentials", ["secret", "webIdentity", "injected"])
@@ -364,7 +388,8 @@ def test_each_container_takes_the_limit_that_a_quota_needs(render: Render) -> No
 
 def test_gateways_know_their_name_in_another_cluster_domain(render: Render) -> None:
     urls = settings_of(render(DATABASE, {"clusterDomain": "k8s.example"}), "api-gateway")["ZKP_PUBLIC_URL"]
-    assert urls.endswith(",http://api-gateway.$(NAMESPACE).svc.k8s.example:8080")
+    domains = ["", ".$(NAMESPACE)", ".$(NAMESPACE).svc", ".$(NAMESPACE).svc.k8s.example"]
+    assert urls.split(",") == [f"http://api-gateway{domain}:8080" for domain in domains]
 
 
 def test_a_tainted_node_does_not_count_for_the_spread_of_coordinators(render: Render) -> None:

@@ -1,23 +1,13 @@
 """What Kubernetes admits of the manifests, and where it places their pods. No program of ours needs to start."""
 
-import json
 import os
 from pathlib import Path
 
 import pytest
 import yaml
-from harness import TOP, run
+from harness import run
 from kube import Network, until
-from rendering import Object
-
-MANIFESTS = TOP / "deployments/kubernetes"
-
-
-def overlay(folder: Path, name: str, *components: str) -> list[Object]:
-    paths = {"resources": [f"overlays/{name}"], "components": [f"components/{component}" for component in components]}
-    kustomization = {key: [os.path.relpath(MANIFESTS / path, folder) for path in paths[key]] for key in paths}
-    (folder / "kustomization.yaml").write_text(json.dumps({"namespace": "zkp", **kustomization}))
-    return [one for one in yaml.safe_load_all(run("kubectl", "kustomize", folder)) if one["kind"] != "Namespace"]
+from rendering import Object, overlay
 
 
 def admit(network: Network, objects: list[Object]) -> str:
@@ -40,7 +30,7 @@ def test_each_coordinator_waits_for_a_node_of_its_own(network: Network, tmp_path
     network.create()
     try:
         add_node("b")
-        network.apply(*(one for one in overlay(tmp_path, "production") if one["kind"] == "StatefulSet"))
+        network.apply(*(one for one in overlay(tmp_path, "production", namespace="zkp") if one["kind"] == "StatefulSet"))
         until("the third coordinator waits", lambda: nodes() == ["b", "node", "none"])
         add_node("c")
         until("it has the new node", lambda: nodes() == ["b", "c", "node"])
@@ -51,7 +41,8 @@ def test_each_coordinator_waits_for_a_node_of_its_own(network: Network, tmp_path
 
 def test_the_pods_of_all_components_are_admitted_under_restricted(network: Network, tmp_path: Path) -> None:
     network.create()
-    objects = overlay(tmp_path, "production", "pools", "scale-to-zero", "object-storage", "storage-identity", "ingress")
+    components = ["pools", "scale-to-zero", "object-storage", "storage-identity", "ingress"]
+    objects = overlay(tmp_path, "production", *components, namespace="zkp")
     assert "deployment.apps/worker-large created" in admit(network, objects)
     del next(one for one in objects if one["kind"] == "StatefulSet")["spec"]["template"]["spec"]["securityContext"]
     with pytest.raises(AssertionError, match="violate PodSecurity"):
@@ -63,4 +54,5 @@ def test_the_definition_of_keda_admits_the_scaled_objects(network: Network, tmp_
     network.create()
     run("kubectl", "create", "--filename", os.environ["ZKP_KEDA_CRD"])
     run("kubectl", "wait", "--for=condition=established", "--filename", os.environ["ZKP_KEDA_CRD"])
-    assert admit(network, [one for one in overlay(tmp_path, "fleet") if one["kind"] == "ScaledObject"]).count("created") == 2
+    objects = overlay(tmp_path, "fleet", namespace="zkp")
+    assert admit(network, [one for one in objects if one["kind"] == "ScaledObject"]).count("created") == 2

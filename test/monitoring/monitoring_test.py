@@ -69,11 +69,15 @@ def test_the_metrics_of_zkp_dev_are_valid(tmp_path):
         expect_valid_metrics(service.api())
 
 
-def test_the_queries_of_the_dashboard_and_the_metrics_of_the_alerts_have_results(watched, prometheus):
+def test_the_queries_of_the_dashboard_the_alerts_and_the_autoscaler_have_results(watched, prometheus):
     panels = json.loads((FILES / "dashboard.json").read_text())["panels"]
     queries = [target["expr"].replace("$__rate_interval", "20s") for panel in panels for target in panel.get("targets", [])]
     queries += sorted(set(re.findall(r"\bzkp_\w+", " ".join(alert["expr"] for alert in ALERTS.values()))))
     api = watched.api()
+    autoscaler = yaml.safe_load((TOP / "deployments/kubernetes/base/worker-autoscaler.yaml").read_text())
+    metric = autoscaler["spec"]["metrics"][0]["external"]["metric"]
+    (label,) = metric["selector"]["matchExpressions"]
+    queries += [f'{metric["name"]}{{{label["key"]}="{value}"}}' for value in label["values"]]
     with repeatedly(lambda _: prove(api)):
         for query in queries:
             wait_until(f"{query} has a result", lambda query=query: prometheus.query(query), timeout_s=180)
