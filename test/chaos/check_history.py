@@ -32,7 +32,7 @@ def check_record(record, tasks):
         task = tasks.get(task_id)
         if task is None:
             yield f"{task_id}: acknowledged, and lost"
-        elif (task["key"], task["circuit_type"]) != (line["key"], line["circuit_type"]):
+        elif (task["key"], task["circuit_type"]) != (history.stored_key(line["key"]), line["circuit_type"]):
             yield f"{task_id}: is not what was acknowledged: {task['circuit_type']}, key {task['key']}"
 
 

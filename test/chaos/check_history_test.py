@@ -21,7 +21,7 @@ def attempt(number, outcome, term=1, ended=True, assigned_ms=1000):
 def task(name, status="completed", attempts=None):
     """One row of the table of tasks."""
     attempts = [attempt(1, status)] if attempts is None else attempts
-    return {"id": name, "key": f"key-{name}", "circuit_type": "test", "status": status, "attempt": len(attempts),
+    return {"id": name, "key": history.stored_key(f"key-{name}"), "circuit_type": "test", "status": status, "attempt": len(attempts),
             "failures": 0, "failure": "", "key_digest": "sha256:1", "proof": {"pi_a": []}, "public_signals": ["7", "5"],
             "has_inputs": False, "attempts": attempts}
 

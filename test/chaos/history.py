@@ -1,6 +1,7 @@
 """What the database and the record of the 202s say, as plain data for the checker."""
 
 import dataclasses
+import hashlib
 import json
 
 QUERY = """
@@ -30,6 +31,11 @@ class History:
     """Tasks by id, and verification keys by digest."""
     tasks: dict
     keys: dict
+
+
+def stored_key(key):
+    """What the database has in place of an idempotency key of the load's project."""
+    return "hash " + hashlib.sha256(f"default\n{key}".encode()).hexdigest()
 
 
 def read_record(lines):
