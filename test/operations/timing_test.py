@@ -16,8 +16,6 @@ LEAK = "the time of the witness program can reveal its inputs"  # It has a loop 
 def timing_of(cache: Path) -> str:
     """Reads the timing from the bytes of a cache, whose layout is in src/prover/engine/prepared.cpp."""
     content = cache.read_bytes()
-    if int.from_bytes(content[8:16], "little") < 3:
-        return "fastest"
     steps_bytes = int.from_bytes(content[64:72], "little")
     return ["default", "fastest", "uniform"][content[192 + (steps_bytes + 63) // 64 * 64]]
 
