@@ -117,7 +117,8 @@ def test_the_certificates_are_renewed_and_then_replaced(network, api, workspace)
 def test_workers_are_updated_on_a_full_node(network, api):
     memory_mib = int(run("kubectl", "get", "node/node", "--output=jsonpath={.status.allocatable.memory}").removesuffix("Ki")) >> 10
     # Two of these fit, and a third does not.
-    network.upgrade({"worker": {"replicas": 2, "memory": f"{memory_mib * 7 // 20}Mi", "keyDisk": "1Gi", "volume": "ephemeral"}})
+    worker = {"replicas": 2, "memory": f"{memory_mib * 7 // 20}Mi", "keyDisk": "1Gi", "volume": "ephemeral"}
+    network.upgrade({"worker": worker}, "--force-conflicts")  # An earlier test has set the replicas with kubectl.
     network.wait_until_settled()
     old = {name_of(pod) for pod in network.pods("worker")}
     with Load(api, "workers are updated on a full node"):
