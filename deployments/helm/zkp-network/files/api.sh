@@ -19,10 +19,9 @@ mapfile -t server_addresses < <(
 
 # send METHOD PATH BODY ADDRESS prints the response.
 send() {
-  local check=-verify_hostname type=json
-  if [[ $1 == PATCH ]]; then type=merge-patch+json; fi
+  local check=-verify_hostname
   if [[ $4 == *:* || $4 != *[a-z]* ]]; then check=-verify_ip; fi
-  printf '%s\r\n' "$1 $2 HTTP/1.0" "Authorization: Bearer $(<"$account/token")" "Content-Type: application/$type" \
+  printf '%s\r\n' "$1 $2 HTTP/1.0" "Authorization: Bearer $(<"$account/token")" "Content-Type: application/json" \
     "Content-Length: ${#3}" "" | cat - <(printf %s "$3") |
     timeout 20 openssl s_client -quiet -verify_quiet -verify_return_error "$check" "$4" -CAfile "$account/ca.crt" \
       -no-CApath -no-CAstore -connect "[$KUBERNETES_SERVICE_HOST]:$KUBERNETES_SERVICE_PORT" 2>/tmp/connection

@@ -26,17 +26,13 @@ runs() {
   (($(count '"name":"'"$1"'","state":\{"running"') >= $2))
 }
 
-# The ReplicaSets go first, or they would make the old pods again. Their own deletion of the pods would take the whole
-# grace period.
+# stop WORKLOADS SECONDS deletes the old pods. The ReplicaSets go first, or they would make the old pods again. Their own
+# deletion of the pods would take the whole grace period.
 stop() {
   request DELETE "$apps/replicasets?$(selector "$1" "$is_old")&propagationPolicy=Orphan"
-  request DELETE "$core/pods?$(selector "$1" "$is_old")&gracePeriodSeconds=1"
+  request DELETE "$core/pods?$(selector "$1" "$is_old")&gracePeriodSeconds=$2"
 }
 
-# route_to TAG_HASH limits the gateways' Service to these pods. The JSON value null ends the limit.
-route_to() { request PATCH "$core/services/api-gateway" "{\"spec\": {\"selector\": {\"zkp-network/tag\": $1}}}"; }
-
-route_to null # An earlier run may have been interrupted.
 protocol=$(zkp-api-gateway --version | sed -n 's/^protocol //p')
 if [[ -z $protocol ]] || ! has_older_protocol "$protocol"; then
   echo "No program has an older protocol"
@@ -53,14 +49,16 @@ for ((seconds = 0; seconds < 5; ++seconds)); do
 done
 
 echo "Stopping the old workers and coordinators. The old gateways still accept tasks"
-stop "coordinator,$WORKERS"
+stop "coordinator,$WORKERS" 1
 until runs coordinator $((REPLICAS / 2 + 1)); do sleep 0.2; done
+# A ReplicaSet may have made one more pod while it was deleted. The gateways end last, because a job that starts again
+# looks only at them.
+stop "coordinator,$WORKERS" 1
 
 echo "Stopping the old gateways"
-# A Service without ready pods keeps using the ending ones, even just after their addresses have gone. Such a connection
-# would hang for a minute. This way it is refused, and the client tries again.
-route_to "\"$TAG_HASH\""
-# A ReplicaSet may have made one more pod while it was deleted.
-while stop "api-gateway,coordinator,$WORKERS" && (($(count '"phase":') > 0)); do sleep 1; done
-route_to null
+while stop api-gateway 2 && (($(count '"phase":') > 0)); do
+  # A Service without ready pods keeps using the ending ones, even just after their addresses have gone. Such a connection
+  # would hang for a minute. Without the pods' objects it is refused, and the client tries again.
+  request DELETE "$core/pods?$(selector api-gateway "$is_old")&gracePeriodSeconds=0"
+done
 echo "All old programs have stopped"

@@ -1,6 +1,5 @@
 {{- define "zkp.upgradeRules" -}}
 - {apiGroups: [""], resources: [pods], verbs: [list, deletecollection]}
-- {apiGroups: [""], resources: [services], verbs: [patch], resourceNames: [api-gateway]}
 - {apiGroups: [apps], resources: [replicasets], verbs: [deletecollection]}
 {{- end }}
 
