@@ -34,8 +34,7 @@ def assignments_in(name: str) -> dict[str, str]:
 
 
 def test_the_programs_read_each_variable_that_a_file_names() -> None:
-    files = run("git", "ls-files", "-z", cwd=FOLDER).strip("\0").split("\0")
-    named = {name for file in files for name in re.findall(r"\bZKP_\w+", (FOLDER / file).read_text())}
+    named = set(run("grep", "-rIohE", r"\bZKP_\w+", FOLDER).split())
     of_builds_and_clients = {"ZKP_BUILD_NETWORK", "ZKP_REVISION", "ZKP_TAG", "ZKP_TESTS", "ZKP_API_KEY", "ZKP_URL"}
     assert named - of_builds_and_clients <= {name for role in ROLES for name in options_of(f"zkp-{role}")}
 
