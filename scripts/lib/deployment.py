@@ -1,8 +1,11 @@
 """Brings a running cluster to another version, and back to the old one if a step fails.
 
-A target has a version for each kind of node, and replaces all nodes of one kind with roll_out().
-Going back is the same operation with the old versions. Programs of different protocols cannot run
-side by side, so then a target replaces all nodes at once.
+A target has an old and a new version for each kind of node, and replaces all nodes of one kind with
+roll_out(). Going back is the same operation with the old versions. Programs of different protocols
+cannot run side by side, so then a target replaces all nodes at once.
+
+The process may be killed at any moment. So each step can be repeated, and a target finds the old
+versions of an upgrade that has not ended.
 """
 
 import http.client
@@ -11,6 +14,7 @@ import os
 import pathlib
 import re
 import subprocess
+import sys
 import time
 import urllib.error
 import urllib.request
@@ -93,15 +97,18 @@ class Steps:
 
     def __init__(self):
         self.current = ""
-        self.is_interrupted = self.is_going_back = self.has_stopped = False
+        self.is_interrupted = self.is_going_back = self.has_stopped = self.is_resumed = False
 
     def interrupt(self, *_):
         """Handles a signal."""
         self.is_interrupted = True
 
     def say(self, text):
-        """Prints a line with the time."""
-        print(f"{time.strftime('%H:%M:%S')} deploy: {text}", flush=True)
+        """Prints a line with the time. The deployment outlasts a terminal or a pipe that closes."""
+        try:
+            print(f"{time.strftime('%H:%M:%S')} deploy: {text}", flush=True)
+        except OSError:
+            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
 
     def begin(self, what):
         """Names the step that begins."""
@@ -115,15 +122,20 @@ class Steps:
             raise Failed("interrupted")
 
 
-def deploy(steps, target, new, prepare=lambda: None):
-    """Rolls out the new versions, {kind: version}, after `prepare`. Returns the exit status of
-    scripts/deploy, and what to tell the operators."""
-    old = target.versions()
+def deploy(steps, target, prepare=lambda: None):
+    """Rolls out the target's new versions after `prepare`. Returns the exit status of scripts/deploy,
+    and what to tell the operators."""
+    old, new = target.old, target.new
+    if steps.is_resumed:
+        steps.say("continuing an upgrade that has not ended")
+    else:
+        target.check()
     old_name, new_name = (target.name_of(versions["api-gateway"]) for versions in (old, new))
     old_protocol, protocol = (target.protocol_of(versions["api-gateway"]) for versions in (old, new))
     if protocol < old_protocol:
         raise Failed(f"{new_name} has an older protocol than {old_name}, and cannot use its database")
     needs_stop = protocol > old_protocol
+    target.begin()
     try:
         if needs_stop:
             steps.say(f"{new_name} has protocol {protocol}, so the old programs must stop first")
@@ -132,17 +144,20 @@ def deploy(steps, target, new, prepare=lambda: None):
             steps.has_stopped = True
             target.replace_all(new)
         else:
+            if steps.is_resumed:
+                target.resume()
             prepare()
             for kind in KINDS:
                 target.roll_out(kind, new[kind])
         target.verify()
+        target.end()
         return 0, f"{new_name} serves"
     except Exception as error:  # pylint: disable=broad-exception-caught # the cluster must serve
         failure = f"{new_name} failed at '{steps.current}': {error}"
     steps.say(failure)
     steps.is_going_back = True
     try:
-        if steps.has_stopped and target.has_migrated_to(protocol):
+        if needs_stop and target.has_migrated_to(protocol):
             return 3, (f"{failure}; the database has been migrated, so {old_name} needs a backup of it. "
                        "Somebody must look at the cluster")
         if needs_stop:
@@ -151,6 +166,7 @@ def deploy(steps, target, new, prepare=lambda: None):
             for kind in reversed(KINDS):
                 target.roll_out(kind, old[kind])
         target.verify()
+        target.end()
         return 1, f"{failure}; {old_name} serves again"
     except Exception as error:  # pylint: disable=broad-exception-caught
         return 3, (f"{failure}; going back to {old_name} failed at '{steps.current}': {error}. "

@@ -5,14 +5,18 @@ import io
 import itertools
 import json
 import os
+import tempfile
 import unittest
 from unittest import mock
 
 import processes
 from deployment import KINDS, Failed, Steps, deploy
-from kubernetes import with_tag
 
-OLD, NEW = "/programs/1.0.0", "/programs/1.0.1"
+OLD, NEW, LATER = "/programs/1.0.0", "/programs/1.0.1", "/programs/2.0.0"
+
+
+class Killed(BaseException):
+    """Like SIGKILL, it ends the deployment at once."""
 
 
 class Clock:
@@ -32,10 +36,11 @@ class Clock:
 
 class FakeCluster:
     """In the place of scripts/cluster. `faults`: what is wrong with the new version. The change
-    number `fails_at` fails."""
+    number `fails_at` fails, and the deployment is killed before the change `killed_at`."""
 
-    def __init__(self, faults=(), fails_at=None):
-        self.faults, self.fails_at, self.changes = faults, fails_at, 0
+    def __init__(self, faults=(), fails_at=None, killed_at=None):
+        self.faults, self.fails_at, self.killed_at, self.changes = faults, fails_at, killed_at, 0
+        self.spares = set()  # the gateways that no client reaches
         self.nodes = dict.fromkeys(("coordinator-1", "coordinator-2", "coordinator-3", "worker-1",
                                     "worker-2", "api-gateway"), OLD)
         self.stopped = set()
@@ -48,6 +53,8 @@ class FakeCluster:
             self.changes += 1
             if self.changes == self.fails_at:
                 raise Failed("injected")
+            if self.changes == self.killed_at:
+                raise Killed
         output = getattr(self, command)(*words)
         self.seen.append(self.running())
         return output
@@ -55,16 +62,18 @@ class FakeCluster:
     def running(self):
         """{kind: sorted folders of the programs}"""
         return {kind: sorted(folder for node, folder in self.nodes.items()
-                             if node.startswith(kind) and node not in self.stopped)
+                             if node.startswith(kind) and node not in self.stopped | self.spares)
                 for kind in KINDS}
 
     def address(self, node):
         """Nothing listens there."""
         return f"{node}:80"
 
-    def add(self, kind, folder, *_):
+    def add(self, kind, folder, *listen):
         """Its name is new."""
         node = f"{kind}-{next(self.numbers)}"
+        if listen:
+            self.spares.add(node)
         self.nodes[node] = folder
         return f"{node}\n"
 
@@ -81,10 +90,16 @@ class FakeCluster:
         self.stopped.discard(node)
         self.nodes[node] = folder or self.nodes[node]
 
-    def kill(self, node, _):
-        """Signal 0."""
+    def kill(self, node, signal="KILL"):
+        """Signal 0 only asks."""
         if node in self.stopped:
             raise Failed(f"{node} has ended")
+        if signal == "KILL":
+            self.stop(node)
+
+    def psql(self, *_):
+        """The protocol of the database, which is migrated when a later program starts."""
+        return "2" if LATER in self.nodes.values() else "1"
 
     def curl(self, node, path, *_):
         """What the services answer."""
@@ -115,7 +130,7 @@ class FakeCluster:
             return (f'zkp_build_info{{version="{versions[gateway]}"}} 1\n'
                     f'zkp_http_requests_total{{method="GET",status="200"}} 20\n'
                     f'zkp_http_requests_total{{method="GET",status="503"}} {errors}\n')
-        return ""
+        return "ready"
 
     def state_of(self, worker):
         """As the leader has it."""
@@ -133,37 +148,57 @@ class DeploymentTest(unittest.TestCase):
 
     def setUp(self):
         for name, value in (("time", Clock()), ("version_of", os.path.basename),
-                            ("run", lambda *_: "protocol 3")):
+                            ("run", lambda program, *_: "protocol 2" if LATER in program else "protocol 1")):
             patch = mock.patch.object(processes, name, value)
             patch.start()
             self.addCleanup(patch.stop)
 
-    def deploy(self, mode, **options):
-        """Exit status, message and cluster."""
+    def deploy(self, mode, folder=NEW, **options):
+        """Exit status, message and cluster. A deployment that is killed is repeated."""
         cluster = FakeCluster(**options)
 
         def run(command, *words):
+            if command == "folder":
+                return home
             return cluster.list_nodes() if command == "nodes" else cluster(command, *words)
 
-        steps = Steps()
-        with contextlib.redirect_stdout(io.StringIO()):
-            surge = 99 if mode == "blue-green" else 1
-            target = processes.Processes(steps, surge, run, lambda _: None)
-            watch = (lambda: target.watch(NEW, 50, 8, 1)) if mode == "canary" else lambda: None
-            status, message = deploy(steps, target, dict.fromkeys(KINDS, NEW), watch)
-        for running in cluster.seen:
+        def attempt():
+            steps = Steps()
+            target = processes.Processes(steps, folder, 99 if mode == "blue-green" else 1, run, lambda _: None)
+            return deploy(steps, target, (lambda: target.watch(NEW, 50, 8, 1)) if mode == "canary" else lambda: None)
+
+        with contextlib.redirect_stdout(io.StringIO()), tempfile.TemporaryDirectory() as home:
+            try:
+                status, message = attempt()
+            except Killed:
+                status, message = attempt()
+            self.assertEqual(os.listdir(home), [])
+        self.assertEqual(len(cluster.nodes), 6)
+        for running in cluster.seen if folder == NEW else []:
             self.assertGreaterEqual(len(running["worker"]), 2)
             self.assertGreaterEqual(len(running["coordinator"]), 2)
             self.assertGreaterEqual(len(running["api-gateway"]), 1)
         return status, message, cluster
 
-    def test_all_nodes_are_replaced(self):
-        """There are as many as before."""
-        for mode in ("rolling", "blue-green", "canary"):
-            status, message, cluster = self.deploy(mode)
-            self.assertEqual((status, message), (0, "1.0.1 serves"))
-            self.assertEqual(cluster.running(),
-                             {"worker": [NEW] * 2, "coordinator": [NEW] * 3, "api-gateway": [NEW]})
+    def test_all_nodes_are_replaced_whenever_the_first_run_is_killed(self):
+        """There are as many as before. The last deployment ends before it would be killed."""
+        for mode, folder in (("rolling", NEW), ("blue-green", NEW), ("canary", NEW), ("rolling", LATER)):
+            for change in itertools.count(1):
+                status, message, cluster = self.deploy(mode, folder, killed_at=change)
+                self.assertEqual((status, message), (0, f"{os.path.basename(folder)} serves"))
+                self.assertEqual(cluster.running(),
+                                 {"worker": [folder] * 2, "coordinator": [folder] * 3, "api-gateway": [folder]})
+                if cluster.changes < change:
+                    break
+            self.assertGreater(change, 10)
+
+    def test_a_broken_version_is_taken_back_whenever_the_first_run_is_killed(self):
+        """Also while it goes back."""
+        for mode, fault in (("rolling", "lags"), ("canary", "errors")):
+            for change in range(1, self.deploy(mode, faults=[fault])[2].changes + 1):
+                status, message, cluster = self.deploy(mode, faults=[fault], killed_at=change)
+                self.assertEqual(status, 1, message)
+                self.assertEqual(cluster.running(), FakeCluster().running())
 
     def test_the_old_version_comes_back_whichever_change_fails(self):
         """Until no change is left that could fail."""
@@ -181,11 +216,6 @@ class DeploymentTest(unittest.TestCase):
         """Slots are free meanwhile. The tasks of clients would wait behind them all."""
         self.assertGreater(self.deploy("canary")[2].batches, 8)
         self.assertEqual(self.deploy("canary", faults=["keyless"])[2].batches, 1)
-
-    def test_an_image_gets_another_tag(self):
-        """The port of a registry is no tag."""
-        for image in ("registry:5000/zkp-worker", "registry:5000/zkp-worker:1@sha256:a"):
-            self.assertEqual(with_tag(image, "2"), "registry:5000/zkp-worker:2")
 
     def test_faults_are_found(self):
         """Each by its own test."""

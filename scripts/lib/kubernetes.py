@@ -6,6 +6,7 @@ import subprocess
 import time
 
 from deployment import KINDS, Failed, call, protocol_in, run, smoke_test, wait_until_ready
+from pods import has_started
 from rollout import Rollout, output_in
 
 WORKLOADS = {"worker": "deployment/worker", "coordinator": "statefulset/coordinator",
@@ -18,6 +19,11 @@ def free_port():
         return server.getsockname()[1]
 
 
+def tag_of(image):
+    """Empty if the image has only a digest. A registry's port is no tag."""
+    return image.partition("@")[0].rpartition("/")[2].partition(":")[2]
+
+
 def with_tag(image, tag):
     """The image of the same name with this tag. A registry's port is no tag."""
     folder, slash, name = image.partition("@")[0].rpartition("/")
@@ -28,29 +34,40 @@ class Kubernetes:
     """A version is an image. Kubernetes replaces the pods itself, as the strategies and probes of
     the manifests say."""
 
-    def __init__(self, steps, namespace, rollout_s):
+    def __init__(self, steps, namespace, rollout_s, tag):
         self.steps = steps
         self.kubectl = ("kubectl", "--namespace", namespace)
         self.rollout_s = rollout_s
         self.pools = run(*self.kubectl, "get", "deployments", "--selector", "zkp-network/pool", "-o", "name").split()
         self.workloads = {kind: [WORKLOADS[kind], *(self.pools if kind == "worker" else [])] for kind in KINDS}
-        self.changed = set()  # the workloads whose image may have been set
-
-    def check(self):
-        """Raises if this cluster must not be upgraded now, or not by this script."""
-        for workload in json.loads(run(*self.kubectl, "get", "deployments,statefulsets", "-o", "json"))["items"]:
-            metadata = workload["metadata"]
-            name = f"{workload['kind'].lower()}/{metadata['name']}"
-            is_ours = name in WORKLOADS.values() or "zkp-network/pool" in metadata.get("labels", {})
-            if is_ours and (release := metadata.get("annotations", {}).get("meta.helm.sh/release-name")):
+        found = {name: self._rollout(name).workload for kind in KINDS for name in self.workloads[kind]}
+        for name, workload in found.items():
+            if release := workload.manifest["metadata"].get("annotations", {}).get("meta.helm.sh/release-name"):
                 raise Failed(f"{name} belongs to the Helm release {release}, so use `helm upgrade`. "
                              "Helm would undo an image that this script sets, or conflict with it")
-        self._rollout(WORKLOADS["coordinator"]).require_majority()
 
-    def versions(self):
-        """{kind: image}"""
-        image = "jsonpath={.spec.template.spec.containers[0].image}"
-        return {kind: run(*self.kubectl, "get", WORKLOADS[kind], "-o", image) for kind in KINDS}
+        self.new = {kind: with_tag(found[WORKLOADS[kind]].image, tag) for kind in KINDS}
+        # These are the workloads whose image may have been set, by this run or by an interrupted one.
+        self.changed = {name for kind in KINDS for name in self.workloads[kind] if found[name].image == self.new[kind]}
+        steps.is_resumed = bool(self.changed) and not all(name in self.changed and found[name].is_settled() for name in found)
+        self.old = {kind: found[WORKLOADS[kind]].image_before(self.new[kind]) for kind in KINDS}
+        # Each upgrade ends the old gateways last, so they still have the old tag when other pods have lost it.
+        if old_tag := tag_of(self.old["api-gateway"]):
+            self.old |= {kind: with_tag(self.new[kind], old_tag) for kind in KINDS if self.old[kind] == self.new[kind]}
+
+    def check(self):
+        """Raises if this cluster must not be upgraded now."""
+        self._rollout(WORKLOADS["coordinator"]).require_majority()
+        self.verify()
+
+    def begin(self):
+        """Nothing is recorded, because the workloads and their pods show how far an upgrade has come."""
+
+    def resume(self):
+        """Kubernetes has continued the rollout by itself."""
+
+    def end(self):
+        """There is no record to delete."""
 
     def name_of(self, image):
         """The image's tag."""
@@ -68,8 +85,7 @@ class Kubernetes:
         self.steps.begin("the first new pods start")
         for kind in reversed(KINDS):  # A new worker would keep the room that the new gateway needs.
             for workload in self.workloads[kind]:
-                self.changed.add(workload)
-                self._rollout(workload).set_image(images[kind])
+                self._set_image(self._rollout(workload), images[kind])
             if kind != "worker":
                 self._rollout(WORKLOADS[kind]).wait_until_running(1, for_s=5)
 
@@ -82,29 +98,27 @@ class Kubernetes:
             rollout.stop_outdated()
         coordinators.wait_until_running(coordinators.workload.manifest["spec"]["replicas"] // 2 + 1)
         self.steps.begin(f"the old gateways stop, and {self.name_of(images['api-gateway'])} migrates the database")
-        # A Service without ready pods keeps using the ending ones, even just after their addresses have
-        # gone. Such a connection would hang for a minute. This way it is refused, and the client tries again.
-        try:
-            self._route_to(gateways.workload.updated[0]["metadata"]["labels"]["pod-template-hash"])
-            gateways.stop_outdated(waits=True)
-        finally:
-            self._route_to(None)
+        gateways.stop_outdated(has_service=True)
         for rollout in [gateways, coordinators, *workers]:
             rollout.wait()
 
     def has_migrated_to(self, _protocol):
         """A coordinator passes its startup probe when it has opened the database."""
-        return self._rollout(WORKLOADS["coordinator"]).has_started()
+        coordinators = self._rollout(WORKLOADS["coordinator"]).workload
+        return coordinators.image == self.new["coordinator"] and any(map(has_started, coordinators.updated))
 
     def restore_all(self, images):
         """Takes back try_out() and replace_all(). The others need a leader to become ready."""
         for kind in ("coordinator", "api-gateway", "worker"):
             self.roll_out(kind, images[kind])
 
-    def _route_to(self, template_hash):
-        """Limits the gateways' Service to the pods of one template. None ends the limit."""
-        patch = {"spec": {"selector": {"pod-template-hash": template_hash}}}
-        run(*self.kubectl, "patch", "service/api-gateway", "--type=merge", "--patch", json.dumps(patch))
+    def _set_image(self, rollout, image):
+        if rollout.workload.image == image:
+            rollout.renew_crashed()
+        elif rollout.name == WORKLOADS["coordinator"]:
+            rollout.require_majority()
+        self.changed.add(rollout.name)
+        rollout.set_image(image)
 
     def _rollout(self, workload):
         return Rollout(self.steps, self.kubectl, workload, self.rollout_s)
@@ -119,10 +133,9 @@ class Kubernetes:
             if kind == "coordinator" and self.steps.is_going_back:
                 rollout.set_image_of_broken_set(image)
             else:
-                if kind == "coordinator":
-                    rollout.require_majority()
-                self.changed.add(workload)
-                rollout.set_image(image)
+                if self.steps.is_going_back and rollout.workload.image != image:
+                    rollout.stop_unstarted()
+                self._set_image(rollout, image)
             rollout.wait()
 
     def wake_a_pool(self, address):
@@ -141,10 +154,9 @@ class Kubernetes:
         port = free_port()
         address = f"127.0.0.1:{port}"
         forward = (*self.kubectl, "port-forward", "service/api-gateway", f"{port}:8080")
-        with subprocess.Popen(forward, stdout=subprocess.DEVNULL) as forwarding:
-            try:
-                if self.pools:
-                    self.wake_a_pool(address)
-                smoke_test(address)
-            finally:
-                forwarding.kill()
+        # The forwarding ends with the shell's input, so it does not outlive a script that is killed.
+        shell = ("sh", "-c", '"$@" & read -r _; kill $! 2>&-', "sh", *forward)
+        with subprocess.Popen(shell, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, start_new_session=True):
+            if self.pools:
+                self.wake_a_pool(address)
+            smoke_test(address)

@@ -34,6 +34,14 @@ def is_ending(pod: Object) -> bool:
     return "deletionTimestamp" in pod["metadata"]
 
 
+def is_alive(pod: Object) -> bool:
+    return not is_ending(pod) and pod["status"]["phase"] not in ("Failed", "Succeeded")
+
+
+def image_of(pod: Object) -> str:
+    return str(pod["spec"]["containers"][0]["image"])
+
+
 def is_ready(pod: Object) -> bool:
     return not is_ending(pod) and condition_of(pod, "Ready").get("status") == "True"
 
@@ -41,6 +49,11 @@ def is_ready(pod: Object) -> bool:
 def is_running(pod: Object) -> bool:
     containers = pod["status"].get("containerStatuses", [])
     return not is_ending(pod) and bool(containers) and all("running" in container["state"] for container in containers)
+
+
+def has_started(pod: Object) -> bool:
+    """Whether it has passed its startup probe."""
+    return any(container.get("started") for container in pod["status"].get("containerStatuses", []))
 
 
 def containers_of(pod: Object) -> list[Object]:
@@ -116,13 +129,30 @@ class Workload:
             pods = children
             updated = [pod for pod in pods if pod["metadata"]["labels"]["controller-revision-hash"] == status.get("updateRevision")]
         else:
-            pods = owned_by(children)
+            # An interrupted upgrade can leave pods whose ReplicaSet it has deleted.
+            orphans = [one for one in objects if one["kind"] == "Pod" and not one["metadata"].get("ownerReferences")]
+            pods = owned_by(children) + [one for one in orphans if "pod-template-hash" in one["metadata"]["labels"]]
             updated = owned_by([child for child in children if revision_of(child) == revision_of(manifest)])
         is_observed = status.get("observedGeneration", 0) >= manifest["metadata"]["generation"]
         return Workload(manifest, pods, updated if is_observed else [], is_observed)
 
+    @property
+    def image(self) -> str:
+        """The image of the template."""
+        return image_of(self.manifest["spec"]["template"])
+
     def outdated(self) -> list[Object]:
         return [pod for pod in self.pods if pod not in self.updated]
+
+    def is_settled(self) -> bool:
+        """Whether all pods have the present template, and are ready."""
+        return all(pod in self.updated and is_ready(pod) for pod in self.pods if is_alive(pod))
+
+    def image_before(self, new_image: str) -> str:
+        """The image that an upgrade replaces. After an interrupted upgrade, only the pods may still have it."""
+        pods = filter(is_alive, self.outdated() if self.image == new_image else self.pods)
+        oldest = min(pods, key=lambda pod: str(pod["metadata"]["creationTimestamp"]), default=None)
+        return self.image if oldest is None or oldest in self.updated else image_of(oldest)
 
     def threats_to_majority(self, is_all_replaced: bool) -> list[str]:
         """The names of the pods of a StatefulSet that must be ready before its rolling update can keep a majority.

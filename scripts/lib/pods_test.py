@@ -17,7 +17,7 @@ def pod(name="a", main=None, init=None, owner="set", revision="new", **status):
     metadata = {"name": name, "uid": name, "labels": {"controller-revision-hash": revision}, "ownerReferences": [{"uid": owner}]}
     containers = {"containerStatuses": [main], "initContainerStatuses": [{**init, "name": "keys"}] if init else []}
     conditions = [{"type": "Ready", "status": str(main["ready"])}]
-    return {"metadata": metadata, "status": {"phase": "Running", "conditions": conditions, **containers, **status}}
+    return {"kind": "Pod", "metadata": metadata, "status": {"phase": "Running", "conditions": conditions, **containers, **status}}
 
 
 def stateful_set(*pods, replicas=3, observed=2):
@@ -63,13 +63,16 @@ class BrokenPodTest(unittest.TestCase):
     def test_a_deployment_finds_its_new_pods_by_their_replica_set(self):
         def metadata(uid, revision, owner=None):
             annotations = {"deployment.kubernetes.io/revision": revision}
-            return {"metadata": {"uid": uid, "generation": 1, "annotations": annotations, "ownerReferences": [{"uid": owner}]}}
+            fields = {"uid": uid, "generation": 1, "annotations": annotations, "ownerReferences": [{"uid": owner}]}
+            return {"kind": "ReplicaSet", "metadata": fields}
 
         sets = [metadata("old", "1", "worker"), metadata("new", "2", "worker"), metadata("pool", "2", "worker-large")]
-        old, new, other = (pod(name, owner=name) for name in ("old", "new", "pool"))
-        manifest = {"kind": "Deployment", "status": {"observedGeneration": 1}, **metadata("worker", "2")}
-        workload = Workload.among(manifest, [*sets, old, new, other])
-        self.assertEqual((workload.updated, workload.outdated()), ([new], [old]))
+        old, new, other, orphan, bare = (pod(name, owner=name) for name in ("old", "new", "pool", "orphan", "bare"))
+        orphan["metadata"] |= {"ownerReferences": [], "labels": {"pod-template-hash": "1"}}
+        bare["metadata"]["ownerReferences"] = []
+        manifest = {**metadata("worker", "2"), "kind": "Deployment", "status": {"observedGeneration": 1}}
+        workload = Workload.among(manifest, [*sets, old, new, other, orphan, bare])
+        self.assertEqual((workload.updated, workload.outdated()), ([new], [old, orphan]))
 
     def test_pulls_and_secrets_get_further_attempts(self):
         for moments, wanted in (

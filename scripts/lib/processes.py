@@ -2,14 +2,16 @@
 
 import collections
 import contextlib
+import functools
 import json
 import math
+import pathlib
 import re
+import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 from deployment import KINDS, TOP, Failed, protocol_in, run, smoke_test
-from rehearsal import rehearse
 
 # A tree with 64 leaves. Attempts that fail on a new worker must not use up all those of the task.
 TASK = json.dumps({"circuit_type": "merkle_tree", "public_inputs": [str(i) for i in range(63)],
@@ -24,6 +26,14 @@ class Unanswered(Failed):
 def run_cluster(*words):
     """Runs a command of scripts/cluster."""
     return run(f"{TOP}/scripts/cluster", *words)
+
+
+def take_cluster():
+    """Waits for the commands that a killed deployment has left running. Returns a function like
+    run_cluster(), for whose commands the next deployment waits."""
+    folder = run_cluster("folder").rstrip("\n")
+    run("flock", folder, "true")
+    return functools.partial(run, "flock", "--shared", "--close", folder, f"{TOP}/scripts/cluster")
 
 
 def version_of(folder):
@@ -49,14 +59,41 @@ class Processes:
     """A version is a folder with programs. Workers and gateways are replaced by new nodes: `surge`
     new workers start before as many old ones end. Coordinators keep their names and their data."""
 
-    def __init__(self, steps, surge=1, cluster=run_cluster, test=smoke_test):
+    def __init__(self, steps, folder, surge, cluster, test=smoke_test):
         self.steps, self.surge, self.cluster, self.test = steps, surge, cluster, test
-        self.size = {kind: len(self._nodes(kind)) for kind in KINDS}
+        self.new = dict.fromkeys(KINDS, folder)
+        # Nodes come and go in an upgrade, so this file remembers the cluster as it was.
+        self.record = pathlib.Path(cluster("folder").rstrip("\n"), "upgrade.json")
+        recorded = json.loads(self.record.read_text()) if self.record.exists() else {}
+        steps.is_resumed = recorded.get("new") == self.new
+        if steps.is_resumed:
+            self.old, self.size = recorded["old"], recorded["size"]
+        else:
+            self.old = {kind: one for kind in KINDS for one in self._nodes(kind).values()}
+            self.size = {kind: len(self._nodes(kind)) for kind in KINDS}
         self.last_task = ""  # of _fill_slots()
 
-    def versions(self):
-        """{kind: folder}"""
-        return {kind: folder for kind in KINDS for folder in self._nodes(kind).values()}
+    def check(self):
+        """Raises if this cluster must not be upgraded now."""
+        self.verify()
+
+    def begin(self):
+        """Writes the record."""
+        draft = self.record.with_suffix(".new")
+        draft.write_text(json.dumps({"old": self.old, "new": self.new, "size": self.size}))
+        draft.replace(self.record)
+
+    def end(self):
+        """Deletes the record."""
+        self.record.unlink()
+
+    def resume(self):
+        """Restores the cluster as it was before a rolling upgrade that has not ended. The nodes of
+        that upgrade may not have been tested."""
+        for node in list(self._nodes("api-gateway"))[self.size["api-gateway"]:]:
+            self.cluster("remove", node)  # It may be that of _test_gateway(), which no client reaches.
+        for kind in reversed(KINDS):
+            self.roll_out(kind, self.old[kind])
 
     def name_of(self, folder):
         """The version of the programs."""
@@ -69,7 +106,7 @@ class Processes:
     def try_out(self, folders):
         """Tests programs that cannot run beside the present ones."""
         self.steps.begin("smoke test of the new programs in a cluster of their own")
-        rehearse(folders["api-gateway"])
+        run(sys.executable, "-B", f"{TOP}/scripts/lib/rehearsal.py", folders["api-gateway"])
 
     def replace_all(self, folders):
         """Stops all nodes, and starts them on their data with other programs. Connections wait at
@@ -93,7 +130,7 @@ class Processes:
 
     def restore_all(self, folders):
         """Takes back replace_all(), if that has begun."""
-        if self.steps.has_stopped:
+        if self.steps.has_stopped or self.steps.is_resumed:
             self.replace_all(folders)
 
     def roll_out(self, kind, folder):
@@ -103,6 +140,8 @@ class Processes:
         for node in nodes.keys() - outdated:
             self.cluster("start", node)  # in case it has ended
         if kind == "coordinator":
+            for node in nodes.keys() - outdated:
+                self._wait(node, "is ready", lambda node=node: self._ask(node, "/ready"))
             leader = self._describe()["leader_id"]
             for node in sorted(outdated, key=lambda node: node == leader):  # the leader last
                 self._restart_coordinator(node, folder)

@@ -1,8 +1,12 @@
-"""Tests programs in a cluster of their own, which shares nothing with the one that serves."""
+"""Tests the programs of a folder in a cluster of their own, which shares nothing with the one that serves.
+
+This runs as a process of its own, so that it still removes that cluster if scripts/deploy is killed.
+"""
 
 import os
 import random
 import socket
+import sys
 import tempfile
 
 from deployment import TOP, Failed, run
@@ -38,3 +42,10 @@ def rehearse(programs: str) -> None:
             run(f"{TOP}/test/e2e/smoke.sh", f"http://127.0.0.1:{port}", env=settings)
         finally:
             run(cluster, "down", "--now", env=settings)
+
+
+if __name__ == "__main__":
+    try:
+        rehearse(sys.argv[1])
+    except Failed as error:
+        sys.exit(str(error))

@@ -8,13 +8,28 @@ import time
 from collections.abc import Callable
 
 from deployment import Failed, Steps, run
-from pods import Object, Watch, Workload, blocking_container, describe, is_ending, is_ready, is_running, reason_of, warnings_about
+from pods import (
+    Object,
+    Watch,
+    Workload,
+    blocking_container,
+    containers_of,
+    describe,
+    has_started,
+    is_ending,
+    is_ready,
+    is_running,
+    reason_of,
+    warnings_about,
+)
 
 POLL_S = 2
 LOG_LINES = 20
 # What a pod needs from a template to be admitted, placed and pulled.
 POD_FIELDS = ("securityContext", "imagePullSecrets", "nodeSelector", "tolerations", "automountServiceAccountToken")
 CONTAINER_FIELDS = ("name", "securityContext", "resources", "imagePullPolicy")
+# While the update of a StatefulSet pauses, this annotation has its own updateStrategy. So any later run can end the pause.
+PAUSED_STRATEGY = "zkp-network/paused-strategy"
 
 
 def output_in(kubectl: tuple[str, ...], workload: Object, image: str, command: list[str], limit_s: int) -> str:
@@ -25,12 +40,14 @@ def output_in(kubectl: tuple[str, ...], workload: Object, image: str, command: l
     spec |= {"restartPolicy": "Never", "containers": [{**container, "image": image, "command": command}]}
     # A service mesh's sidecar would keep the pod from ending.
     metadata = {
-        "generateName": "zkp-deploy-",
+        "name": "zkp-deploy",
         "labels": {"sidecar.istio.io/inject": "false"},
         "annotations": {"linkerd.io/inject": "disabled"},
     }
     manifest = json.dumps({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec})
-    name = run(*kubectl, "create", "--filename=-", "--output=name", input=manifest).strip()
+    name = "pod/zkp-deploy"
+    run(*kubectl, "delete", name, "--now", "--ignore-not-found")  # An interrupted run may have left it.
+    run(*kubectl, "create", "--filename=-", input=manifest)
     watch, end_s = Watch([], []), time.monotonic() + limit_s
     try:
         while (pod := json.loads(run(*kubectl, "get", name, "-o", "json")))["status"]["phase"] != "Succeeded":
@@ -54,7 +71,7 @@ class Rollout:
 
     def require_majority(self) -> None:
         """Raises unless a rolling update of this StatefulSet leaves enough of its pods ready."""
-        strategy = self.workload.manifest["spec"]["updateStrategy"]["type"]
+        strategy = self._own_strategy()["type"]
         if strategy != "RollingUpdate":
             raise Failed(f"{self.name} has the updateStrategy {strategy}, but must have RollingUpdate")
         if threats := self.workload.threats_to_majority(is_all_replaced=True):
@@ -63,22 +80,22 @@ class Rollout:
             raise Failed(f"replacing a coordinator now would take away their majority: {'; '.join(reasons)}")
 
     def set_image(self, image: str) -> None:
-        run(*self.kubectl, "set", "image", self.name, f"*={image}")
+        if self._paused_strategy():
+            self.set_image_of_broken_set(image)
+        else:
+            run(*self.kubectl, "set", "image", self.name, f"*={image}")
 
     def set_image_of_broken_set(self, image: str) -> None:
         """Like set_image(), for a StatefulSet whose update has failed. Kubernetes would replace a healthy pod before a broken
         one with a lower number, or wait for the broken one for ever. So its update pauses until the broken pods are replaced."""
-        strategy = self.workload.manifest["spec"]["updateStrategy"]
-        self._set_strategy({"type": "OnDelete"})
+        strategy = self._own_strategy()
+        self._set_strategy({"type": "OnDelete", "rollingUpdate": None}, paused=json.dumps(strategy))
         try:
-            self.set_image(image)
+            run(*self.kubectl, "set", "image", self.name, f"*={image}")
             self._wait_until(self._replace_broken_pods)
         except Failed as error:
-            raise Failed(
-                f"{error}. To keep the majority, {self.name} now has the updateStrategy OnDelete. When its pods are "
-                f"ready, set it to {json.dumps(strategy)} again"
-            ) from error
-        self._set_strategy(strategy)
+            raise Failed(f"{error}. To keep the majority, {self.name} has the updateStrategy OnDelete until the next upgrade") from error
+        self._set_strategy(strategy, paused=None)
 
     def wait(self) -> None:
         """Returns when all pods have the image and are ready."""
@@ -113,19 +130,36 @@ class Rollout:
 
         self._wait_until(is_done, pause=lambda _: time.sleep(0.2))
 
-    def has_started(self) -> bool:
-        """Whether a pod with the image has passed its startup probe."""
-        return any(one.get("started") for pod in self.workload.updated for one in pod["status"].get("containerStatuses", []))
+    def stop_unstarted(self) -> None:
+        """Ends the pods with the image that have not started. They have no work, but one that hangs would keep its room on the
+        node for the whole grace period, which cannot be shortened once it has begun."""
+        self._delete([pod for pod in self.workload.updated if not has_started(pod)], "--now")
 
-    def stop_outdated(self, waits: bool = False) -> None:
-        """Ends the pods with another image at once. Their ReplicaSets go first, or they would make them again."""
-        self._look()
+    def renew_crashed(self) -> None:
+        """Replaces the pods with the image that have crashed and are not ready. The kubelet's pauses before their next restarts
+        have grown to minutes, while new pods show at once whether the image works."""
+        crashed = [pod for pod in self.workload.updated if any(one["restartCount"] and not one["ready"] for one in containers_of(pod))]
+        self._delete(crashed, "--now")
+
+    def stop_outdated(self, has_service: bool = False) -> None:
+        """Ends the pods with another template at once. Their ReplicaSets go first, or they would make them again."""
+        self._wait_until(lambda: self.workload.is_observed, pause=lambda _: None)
         pods = self.workload.outdated()
-        owners = {owner["name"] for pod in pods for owner in pod["metadata"]["ownerReferences"] if owner["kind"] == "ReplicaSet"}
-        if owners:
-            run(*self.kubectl, "delete", "replicasets", *owners, "--cascade=orphan", "--ignore-not-found")
-        if names := [pod["metadata"]["name"] for pod in pods]:
-            run(*self.kubectl, "delete", "pods", *names, "--now", f"--wait={waits}", "--ignore-not-found")
+        while pods:
+            owners = [owner for pod in pods for owner in pod["metadata"].get("ownerReferences", [])]
+            if sets := sorted({owner["name"] for owner in owners if owner["kind"] == "ReplicaSet"}):
+                run(*self.kubectl, "delete", "replicasets", *sets, "--cascade=orphan", "--ignore-not-found")
+            self._delete(pods, "--grace-period=2" if has_service else "--now")
+            if has_service:
+                # A Service without ready pods keeps using the ending ones, even just after their addresses have gone. Such a
+                # connection would hang for a minute. Without the pods' objects it is refused, and the client tries again.
+                self._delete(pods, "--force")
+            self._look()  # A ReplicaSet may have made one more pod meanwhile.
+            pods = [pod for pod in self.workload.outdated() if not is_ending(pod)]
+
+    def _delete(self, pods: list[Object], how: str) -> None:
+        if pods:
+            run(*self.kubectl, "delete", "pods", *(pod["metadata"]["name"] for pod in pods), how, "--wait=false", "--ignore-not-found")
 
     def _get(self, *words: str) -> Object:
         answer: Object = json.loads(run(*self.kubectl, "get", *words, "-o", "json"))
@@ -155,9 +189,16 @@ class Rollout:
             if time.monotonic() > self.end_s:
                 raise self._stalled(f"not done within {self.limit_s} s")
 
-    def _set_strategy(self, strategy: Object) -> None:
-        patch = [{"op": "replace", "path": "/spec/updateStrategy", "value": strategy}]
-        run(*self.kubectl, "patch", self.name, "--type=json", "--patch", json.dumps(patch))
+    def _paused_strategy(self) -> Object:
+        """Empty unless set_image_of_broken_set() has paused the update."""
+        return dict(json.loads(self.workload.manifest["metadata"].get("annotations", {}).get(PAUSED_STRATEGY, "{}")))
+
+    def _own_strategy(self) -> Object:
+        return self._paused_strategy() or dict(self.workload.manifest["spec"]["updateStrategy"])
+
+    def _set_strategy(self, strategy: Object, paused: str | None) -> None:
+        patch = {"metadata": {"annotations": {PAUSED_STRATEGY: paused}}, "spec": {"updateStrategy": strategy}}
+        run(*self.kubectl, "patch", self.name, "--type=merge", "--patch", json.dumps(patch))
 
     def _replace_broken_pods(self) -> bool:
         """Deletes the outdated pods that are not ready. True if Kubernetes can safely replace the rest."""

@@ -88,12 +88,12 @@ class Deployments:
 
     # --- deployments -----------------------------------------------------------------------------
 
-    def deploy(self, mode, folder, is_interrupted=False):
-        """Returns the exit status and the output."""
+    def deploy(self, mode, folder, interruption=None):
+        """Returns the exit status and the output. An interruption is a signal, and the words after which it is sent."""
         command = [TOP / "scripts/deploy", *mode.split(), "--to", folder, "--watch-s", "8"]
         with Service(self.cluster.scratch / "deploy.log", *command, settings=self.cluster.settings) as deployment:
-            if is_interrupted and deployment.says("is drained"):  # the first worker has been replaced
-                deployment.process.terminate()
+            if interruption and deployment.says(interruption[1]):
+                deployment.process.send_signal(interruption[0])
             status = deployment.process.wait()
         print(deployment.log.read_text())
         return status, deployment.log.read_text()
@@ -115,7 +115,7 @@ class Deployments:
         self.present = folder.resolve()
         return answers
 
-    def take_back(self, mode, folder, reason, is_interrupted=False):
+    def take_back(self, mode, folder, reason, interruption=None):
         """Deploys a version that must be taken back for this reason, which is a regular expression."""
 
         def kinds_of_nodes():
@@ -123,7 +123,7 @@ class Deployments:
 
         before = kinds_of_nodes()
         with self.under_load():
-            status, output = self.deploy(mode, folder, is_interrupted)
+            status, output = self.deploy(mode, folder, interruption)
             assert status == 1, output
         assert re.search(rf"{reason}.*; {re.escape(version_of(self.present))} serves again", output)
         assert kinds_of_nodes() == before

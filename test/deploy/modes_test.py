@@ -1,5 +1,7 @@
 """Each mode of scripts/deploy brings a cluster to the next version, and takes a broken version back."""
 
+import signal
+
 import pytest
 from deploying import Deployments
 from harness import COORDINATORS
@@ -30,7 +32,15 @@ def test_canary(deployments):
 
 
 def test_an_interrupted_rolling_upgrade_is_taken_back(deployments):
-    deployments.take_back("rolling", deployments.next_version(), "interrupted", is_interrupted=True)
+    deployments.take_back("rolling", deployments.next_version(), "interrupted", (signal.SIGTERM, "is drained"))
+
+
+def test_a_killed_rolling_upgrade_is_repeated(deployments):
+    folder = deployments.next_version()
+    with deployments.under_load():
+        assert deployments.deploy("rolling", folder, (signal.SIGKILL, "restarts as"))[0] == -signal.SIGKILL
+        assert deployments.deploy("rolling", folder)[0] == 0
+    deployments.expect_only(folder)
 
 
 FAULTS = {

@@ -1,5 +1,6 @@
 """Programs of two protocols refuse each other, so scripts/deploy stops the old ones before it starts the new ones."""
 
+import signal
 from pathlib import Path
 
 import pytest
@@ -31,6 +32,13 @@ def test_a_later_protocol_never_runs_beside_the_old_one(deployments: Deployments
 
     status, output = deployments.deploy("rolling", deployments.present)
     assert status == 1 and "nothing was changed" in output and "older protocol" in output
+
+
+def test_a_killed_stop_is_repeated(deployments: Deployments, later: Path) -> None:
+    for step in ("all nodes stop", "all nodes start"):
+        assert deployments.deploy("rolling", later, (signal.SIGKILL, step))[0] == -signal.SIGKILL
+    assert deployments.deploy("rolling", later)[0] == 0
+    deployments.expect_only(later)
 
 
 def test_programs_of_a_later_protocol_wait_or_are_refused(deployments: Deployments, later: Path, cluster: Cluster) -> None:

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+import signal
 import subprocess
 
 import pytest
@@ -29,14 +30,31 @@ def has_crashed(pod):
 def expect_only(network, tag):
     network.wait_until_settled()
     assert network.tags() == {tag}
-    assert network.get("service/api-gateway")["spec"]["selector"] == {"app.kubernetes.io/name": "api-gateway"}
+    assert network.get("statefulset/coordinator")["spec"]["updateStrategy"]["type"] == "RollingUpdate"
 
 
-def deploy(network, tag, key, *options):
+def deploy(network, tag, key, *options, **settings):
     command = [TOP / "scripts/deploy", "rolling", "--target=kubernetes", f"--namespace={network.name}", f"--image-tag={tag}", *options]
-    done = subprocess.run(command, env={**ENVIRONMENT, "ZKP_API_KEY": key}, capture_output=True, text=True, timeout=PATIENCE_S, check=False)
+    environment = {**ENVIRONMENT, "ZKP_API_KEY": key, **settings}
+    done = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=PATIENCE_S, check=False)
     print(done.stdout, done.stderr)
     return done
+
+
+def deploy_with_kills(network, tag, key, folder, changes):
+    """Kills scripts/deploy after each command of kubectl that matches `changes` and is new, and repeats it. Returns the last
+    result, and those commands."""
+    folder.mkdir()
+    seen = folder / "seen"
+    (folder / "kubectl").write_text(f"""#!/bin/sh
+echo "$*" | grep -E '{changes}' | grep -qsvxFf {seen} || exec {shutil.which("kubectl")} "$@"
+{shutil.which("kubectl")} "$@"; echo "$*" >>{seen}; kill -KILL $PPID
+""")
+    (folder / "kubectl").chmod(0o755)
+    seen.touch()
+    while (done := deploy(network, tag, key, PATH=f"{folder}:{ENVIRONMENT['PATH']}")).returncode == -signal.SIGKILL:
+        pass
+    return done, seen.read_text()
 
 
 def test_helm_rolls_goes_back_and_stops_for_a_later_protocol(network):
@@ -128,3 +146,16 @@ def test_scripts_deploy_rolls_and_stops_for_a_later_protocol(network, staging, w
             shell(guide_block("With kustomize", 2), workspace, ZKP_API_KEY=staging.key, TAG=tag)
             expect_only(network, tag)
         assert network.get("deployment/worker-idle")["spec"]["template"]["spec"]["containers"][0]["image"].endswith(f":{tag}")
+
+
+@pytest.mark.parametrize("network", ["zkp-staging"], indirect=True)
+def test_scripts_deploy_is_killed_after_each_change_and_repeated(network, staging, tmp_path):
+    with Load(staging, "scripts/deploy is killed while it goes back"):
+        done, changes = deploy_with_kills(network, "broken-later", staging.key, tmp_path / "back", '"type": "OnDelete"')
+        assert done.returncode == 1 and "new serves again" in done.stdout and changes
+        expect_only(network, "new")
+    for tag, last_change in {"next": "deployment/api-gateway", "later": "--force"}.items():
+        with Load(staging, f"scripts/deploy to {tag} is killed after each change", may_pause=tag == "later"):
+            done, changes = deploy_with_kills(network, tag, staging.key, tmp_path / tag, " (create|set|patch|delete (pods|replicasets)) ")
+            assert done.returncode == 0 and last_change in changes.splitlines()[-1]
+            expect_only(network, tag)
