@@ -82,6 +82,20 @@ class LargeTables(Operated):
         wait_until("the leader has counted", lambda: " 5001\n" in self.cluster("curl", leader, "/metrics"))
         self.assertLess(rows_read() - before, 2000)
 
+    def test_an_upgrade_requeues_tasks_without_reading_the_finished_ones(self):
+        self.cluster("start", "postgres")
+        self.operator("keys", "list")
+        # After a restore or a new version of PostgreSQL, the planner has no statistics.
+        self.sql(f"""
+            SET session_replication_role = replica; {FILL.replace("VACUUM ANALYZE", "")}
+            UPDATE tasks SET status = 'running', worker_id = 'worker-1' WHERE queue_rank > 14800;
+            INSERT INTO attempts SELECT id, 0, 'worker-1', 0, created_at, NULL, finished_at FROM tasks WHERE status <> 'pending'""")
+        rows = self.sql("""
+            BEGIN; SELECT FROM schema_version s, set_config('zkp.protocol', s.protocol::text, true); SELECT FROM release_all_tasks();
+            SELECT sum(seq_tup_read + idx_tup_fetch) FROM pg_stat_xact_user_tables WHERE relname IN ('tasks', 'attempts'); COMMIT""")
+        self.assertLess(int(rows), 5000)
+        self.assertEqual(self.sql("SELECT count(*) FROM tasks WHERE status = 'running'"), "0")
+
 
 class Connections(Operated):
     def pgbouncer(self, mode):

@@ -976,9 +976,11 @@ BEGIN
 END $$;
 
 -- Requeues the tasks whose workers an upgrade has stopped. That spends none of their attempts, and nobody pays for the time.
-CREATE OR REPLACE FUNCTION release_all_tasks() RETURNS void LANGUAGE sql AS $$
-  UPDATE attempts a SET assigned_at = now(), started_at = NULL
-  FROM tasks t WHERE t.status IN ('assigned', 'running') AND a.task_id = t.id AND a.ended_at IS NULL;
+-- The API pauses meanwhile, so this must not read finished tasks, whatever the planner's statistics say.
+CREATE OR REPLACE FUNCTION release_all_tasks() RETURNS void LANGUAGE sql
+SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+  UPDATE attempts SET assigned_at = now(), started_at = NULL
+  WHERE task_id = ANY (ARRAY(SELECT id FROM tasks WHERE status IN ('assigned', 'running'))) AND ended_at IS NULL;
   SELECT release_task(l.term, t.id, t.attempt, t.created_at, 0, 0, 'released', now())
   FROM tasks t, leadership l WHERE t.status IN ('assigned', 'running');
 $$;
