@@ -94,7 +94,7 @@ class Kubernetes:
         gateways, coordinators = (self._rollout(WORKLOADS[kind]) for kind in ("api-gateway", "coordinator"))
         workers = [self._rollout(workload) for workload in self.workloads["worker"]]
         self.steps.begin("the old workers and coordinators stop")
-        for rollout in [coordinators, *workers]:
+        for rollout in [*workers, coordinators]:  # The workers leave room for the new coordinators.
             rollout.stop_outdated()
         coordinators.wait_until_running(coordinators.workload.manifest["spec"]["replicas"] // 2 + 1)
         self.steps.begin(f"the old gateways stop, and {self.name_of(images['api-gateway'])} migrates the database")

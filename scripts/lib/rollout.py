@@ -27,7 +27,7 @@ POLL_S = 2
 LOG_LINES = 20
 # What a pod needs from a template to be admitted, placed and pulled.
 POD_FIELDS = ("securityContext", "imagePullSecrets", "nodeSelector", "tolerations", "automountServiceAccountToken")
-CONTAINER_FIELDS = ("name", "securityContext", "resources", "imagePullPolicy")
+CONTAINER_FIELDS = ("name", "securityContext", "imagePullPolicy")
 # While the update of a StatefulSet pauses, this annotation has its own updateStrategy. So any later run can end the pause.
 PAUSED_STRATEGY = "zkp-network/paused-strategy"
 
@@ -36,6 +36,8 @@ def output_in(kubectl: tuple[str, ...], workload: Object, image: str, command: l
     """The output of a command in a pod of its own, which is confined like the pods of the workload."""
     template = workload["spec"]["template"]["spec"]
     container = {key: value for key, value in template["containers"][0].items() if key in CONTAINER_FIELDS}
+    # An unfinished upgrade may have filled the nodes. The init container needs little, and the namespace admits it.
+    container["resources"] = template.get("initContainers", template["containers"])[0]["resources"]
     spec = {key: value for key, value in template.items() if key in POD_FIELDS}
     spec |= {"restartPolicy": "Never", "containers": [{**container, "image": image, "command": command}]}
     # A service mesh's sidecar would keep the pod from ending.
@@ -136,10 +138,10 @@ class Rollout:
         self._delete([pod for pod in self.workload.updated if not has_started(pod)], "--now")
 
     def renew_crashed(self) -> None:
-        """Replaces the pods with the image that have crashed and are not ready. The kubelet's pauses before their next restarts
+        """Replaces the pods with the image that have crashed and wait for their restart. The kubelet's pauses before it
         have grown to minutes, while new pods show at once whether the image works."""
-        crashed = [pod for pod in self.workload.updated if any(one["restartCount"] and not one["ready"] for one in containers_of(pod))]
-        self._delete(crashed, "--now")
+        crashed = [pod for pod in self.workload.updated if any(one["restartCount"] for one in containers_of(pod))]
+        self._delete([pod for pod in crashed if not is_running(pod)], "--now")
 
     def stop_outdated(self, has_service: bool = False) -> None:
         """Ends the pods with another template at once. Their ReplicaSets go first, or they would make them again."""
