@@ -16,8 +16,11 @@ OldRecords::OldRecords(const Dependencies& deps, std::chrono::milliseconds perio
 void OldRecords::run(const std::stop_token& stop, std::chrono::milliseconds period) {
   for (bool is_first = true; is_first || base::pause(period, stop); is_first = false) {
     const base::Status judged = judge_all(stop);
-    const base::Status hashed = hash_keys(stop);
+    base::Result<bool> hashed = hash_some_keys();
     if (is_first) first_round_.set_value();
+    constexpr std::chrono::milliseconds kPause{
+        20};  // It leaves the database to the other programs.
+    while (hashed.ok() && !*hashed && base::pause(kPause, stop)) hashed = hash_some_keys();
     if (judged.ok() && hashed.ok()) return;
     if (is_first) {
       base::log_warning("The records of an earlier version are updated later: {}",
@@ -60,17 +63,12 @@ base::Status OldRecords::judge(const statement::CircuitId& id) {
                     deps_.store.circuits(), deps_.clock.now());
 }
 
-base::Status OldRecords::hash_keys(const std::stop_token& stop) {
-  // The pause leaves the database to the other programs.
+// Returns whether all keys are hashed now.
+base::Result<bool> OldRecords::hash_some_keys() {
   constexpr std::size_t kTasksAtOnce = 1000;
-  constexpr std::chrono::milliseconds kPause{20};
-  do {
-    ZKP_TRY(const bool is_done, deps_.store.tasks().hash_next_keys(kTasksAtOnce));
-    if (!is_done) continue;
-    deps_.submissions.expect_only_hashed_keys();
-    break;
-  } while (base::pause(kPause, stop));
-  return {};
+  ZKP_TRY(const bool is_done, deps_.store.tasks().hash_next_keys(kTasksAtOnce));
+  if (is_done) deps_.submissions.expect_only_hashed_keys();
+  return is_done;
 }
 
 }  // namespace zkp::cluster::gateway

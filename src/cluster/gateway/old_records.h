@@ -23,15 +23,15 @@ class OldRecords {
     const base::Clock& clock;
     Submissions& submissions;
   };
-  // Waits a few seconds for the first round, which finishes the work unless there is much of it.
-  // Further rounds follow at the interval `period`.
+  // Waits a few seconds until the circuits are judged, and the first idempotency keys are hashed.
+  // After an error, further rounds follow at the interval `period`.
   OldRecords(const Dependencies& deps, std::chrono::milliseconds period);
 
  private:
   void run(const std::stop_token& stop, std::chrono::milliseconds period);
   base::Status judge_all(const std::stop_token& stop);
   base::Status judge(const statement::CircuitId& id);
-  base::Status hash_keys(const std::stop_token& stop);
+  base::Result<bool> hash_some_keys();
 
   const Dependencies deps_;
   std::promise<void> first_round_;
