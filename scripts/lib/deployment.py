@@ -158,7 +158,7 @@ def deploy(steps, target, prepare=lambda: None):
     steps.is_going_back = True
     try:
         if needs_stop and target.has_migrated_to(protocol):
-            return 3, (f"{failure}; the database has been migrated, so {old_name} needs a backup of it. "
+            return 3, (f"{failure}; the database may have been migrated, and then {old_name} needs a backup of it. "
                        "Somebody must look at the cluster")
         if needs_stop:
             target.restore_all(old)

@@ -6,7 +6,7 @@ import subprocess
 import time
 
 from deployment import KINDS, Failed, call, protocol_in, run, smoke_test, wait_until_ready
-from pods import has_started
+from pods import is_ending
 from rollout import Rollout, output_in
 
 WORKLOADS = {"worker": "deployment/worker", "coordinator": "statefulset/coordinator",
@@ -73,15 +73,17 @@ class Kubernetes:
         """The image's tag."""
         return image.rpartition(":")[2]
 
-    def protocol_of(self, image):
-        """The protocol of a gateway's image."""
+    def protocol_of(self, image, kind="api-gateway"):
+        """The protocol of the program in an image."""
         self.steps.begin(f"a pod asks {image} for its protocol")
-        gateway = json.loads(run(*self.kubectl, "get", WORKLOADS["api-gateway"], "-o", "json"))
-        return protocol_in(output_in(self.kubectl, gateway, image, ["zkp-api-gateway", "--version"], self.rollout_s))
+        workload = json.loads(run(*self.kubectl, "get", WORKLOADS[kind], "-o", "json"))
+        return protocol_in(output_in(self.kubectl, workload, image, [f"zkp-{kind}", "--version"], self.rollout_s))
 
     def try_out(self, images):
         """Sets all images, and returns when a new gateway and a new coordinator run. They wait for the
-        end of the old programs, which serve meanwhile."""
+        end of the old programs, which serve meanwhile. A new worker may have no room until then, so a small pod tries its image."""
+        if self.protocol_of(images["worker"], "worker") != self.protocol_of(images["api-gateway"]):
+            raise Failed(f"{images['worker']} has another protocol than the new gateway")
         self.steps.begin("the first new pods start")
         for kind in reversed(KINDS):  # A new worker would keep the room that the new gateway needs.
             for workload in self.workloads[kind]:
@@ -103,9 +105,9 @@ class Kubernetes:
             rollout.wait()
 
     def has_migrated_to(self, _protocol):
-        """A coordinator passes its startup probe when it has opened the database."""
-        coordinators = self._rollout(WORKLOADS["coordinator"]).workload
-        return coordinators.image == self.new["coordinator"] and any(map(has_started, coordinators.updated))
+        """The first new program migrates the database as soon as the old ones have ended, and the gateways end last."""
+        gateways = self._rollout(WORKLOADS["api-gateway"]).workload
+        return gateways.image == self.new["api-gateway"] and all(map(is_ending, gateways.outdated()))
 
     def restore_all(self, images):
         """Takes back try_out() and replace_all(). The others need a leader to become ready."""

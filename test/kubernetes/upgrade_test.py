@@ -21,6 +21,8 @@ def images():
     for name in PROGRAMS:
         for tag, source in {"next": "new", "broken": "new", "stuck": "new", "broken-later": "later"}.items():
             run("crane", "copy", f"{REGISTRY}/" + wrong.get(f"{name}:{tag}", f"zkp-{name}:{source}"), f"{REGISTRY}/zkp-{name}:{tag}")
+        if name != "worker":
+            run("crane", "copy", f"{REGISTRY}/zkp-{name}:later", f"{REGISTRY}/zkp-{name}:no-worker")
 
 
 def has_crashed(pod):
@@ -81,6 +83,13 @@ def test_helm_rolls_goes_back_and_stops_for_a_later_protocol(network):
         network.upgrade({"image": {"tag": "new"}})
         expect_only(network, "new")
 
+    with Load(api, "helm upgrade to a later protocol without the workers' image") as load:
+        assert network.helm("upgrade", "--set=image.tag=no-worker").returncode == 0
+        until("the job waits for the image", lambda: "ImagePullBackOff" in json.dumps(network.pods("upgrade")))
+        load.wait_for_a_new_proof()
+        network.upgrade({"image": {"tag": "new"}})
+        expect_only(network, "new")
+
     with Load(api, "helm upgrade to a later protocol", may_pause=True):
         assert "OK: the proof is valid" in shell(guide_block("Upgrade"), TAG="later")
         expect_only(network, "later")
@@ -128,6 +137,8 @@ def test_scripts_deploy_takes_back_broken_images(network, staging):
     with Load(staging, "scripts/deploy takes back broken images"):
         done = deploy(network, "stuck", staging.key, "--rollout-s=60")
         assert done.returncode == 1 and re.search("pod worker-.* runs, but is not ready.*; new serves again", done.stdout)
+        done = deploy(network, "no-worker", staging.key)
+        assert done.returncode == 1 and re.search("zkp-worker:no-worker.*; new serves again", done.stdout)
         for tag in ("broken", "broken-later"):
             done = deploy(network, tag, staging.key)
             assert done.returncode == 1 and "the last lines of the log of coordinator-3" in done.stdout
@@ -159,3 +170,12 @@ def test_scripts_deploy_is_killed_after_each_change_and_repeated(network, stagin
             done, changes = deploy_with_kills(network, tag, staging.key, tmp_path / tag, " (create|set|patch|delete (pods|replicasets)) ")
             assert done.returncode == 0 and last_change in changes.splitlines()[-1]
             expect_only(network, tag)
+
+
+def test_helm_stops_old_coordinators_although_no_gateway_runs(network):
+    network.create()
+    network.install({"trial": True})
+    network.kubectl("scale", "deployment/api-gateway", "--replicas=0")
+    until("the gateways have ended", lambda: not network.pods("api-gateway"))
+    assert "OK: the proof is valid" in shell(guide_block("Upgrade"), TAG="later")
+    expect_only(network, "later")

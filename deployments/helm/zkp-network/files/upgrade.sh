@@ -10,10 +10,10 @@ selector() { echo "labelSelector=app.kubernetes.io/part-of=zkp-network,app.kuber
 # count PATTERN prints how often the pattern is in the last answer, whose white space does not count.
 count() { tr -d ' \n' <<<"$answer" | { grep -oP "$1" || true; } | wc -l; }
 
-# Each gateway has the output of --version in the status of an init container. Without a protocol, it counts as older.
+# Gateways and coordinators have the output of --version in the status of an init container. A pod without it counts as older.
 has_older_protocol() {
   local protocol current=0
-  request GET "$core/pods?$(selector api-gateway "$is_old")&fieldSelector=status.phase=Running"
+  request GET "$core/pods?$(selector api-gateway,coordinator "$is_old")&fieldSelector=status.phase=Running"
   while read -r protocol; do
     if ((protocol >= $1)); then current=$((current + 1)); fi
   done < <(grep -oP '\\nprotocol \K\d+' <<<"$answer")
@@ -51,8 +51,8 @@ done
 echo "Stopping the old workers and coordinators. The old gateways still accept tasks"
 stop "coordinator,$WORKERS" 1
 until runs coordinator $((REPLICAS / 2 + 1)); do sleep 0.2; done
-# A ReplicaSet may have made one more pod while it was deleted. The gateways end last, because a job that starts again
-# looks only at them.
+# A ReplicaSet may have made one more pod while it was deleted. The gateways end last, so that a job that starts again
+# still finds an old pod.
 stop "coordinator,$WORKERS" 1
 
 echo "Stopping the old gateways"

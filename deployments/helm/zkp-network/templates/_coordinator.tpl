@@ -32,6 +32,7 @@ spec:
           app.kubernetes.io/name: coordinator
   initContainers:
     {{- include "zkp.copyKeys" $role | nindent 4 }}
+    {{- include "zkp.version" (list . "zkp-coordinator") | nindent 4 }}
   containers:
     - name: coordinator
       {{- include "zkp.container" (list . "zkp-coordinator") | nindent 6 }}

@@ -76,6 +76,10 @@ spec:
   restartPolicy: {{ ternary "OnFailure" "Never" (empty .hook) }}
   terminationGracePeriodSeconds: 1
   {{- include "zkp.pod" (list .root .root.Values.gateway 10001) | nindent 2 }}
+  {{- with .initContainers }}
+  initContainers:
+    {{- . | nindent 4 }}
+  {{- end }}
   containers:
     - name: {{ .name }}
       {{- include "zkp.script" (list .root "files/api.sh" (printf "files/%s.sh" .name)) | nindent 6 }}

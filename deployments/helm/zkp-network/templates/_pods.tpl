@@ -69,6 +69,14 @@ resources:
 {{ include "zkp.resources" (list "{requests: {cpu: 10m, memory: 16Mi}, limits: {memory: 128Mi}}" .Values.auxiliaryResources) }}
 {{- end }}
 
+{{/* Takes (list $ PROGRAM), and returns an init container whose status has the program's protocol. The job `upgrade` reads it. */}}
+{{- define "zkp.version" -}}
+- name: version
+  {{- include "zkp.container" . | nindent 2 }}
+  command: [sh, -c, {{ index . 1 }} --version >/dev/termination-log]
+  {{- include "zkp.smallResources" (first .) | nindent 2 }}
+{{- end }}
+
 {{/* Takes (list $ SCRIPT ...), and returns the fields of a container that runs these files of the chart. */}}
 {{- define "zkp.script" -}}
 {{- $root := first . -}}

@@ -49,10 +49,7 @@ spec:
               app.kubernetes.io/name: api-gateway
       initContainers:
         {{- include "zkp.copyKeys" $role | nindent 8 }}
-        - name: version # The next upgrade reads the protocol from this container's status.
-          {{- include "zkp.container" (list . "zkp-api-gateway") | nindent 10 }}
-          command: [sh, -c, zkp-api-gateway --version >/dev/termination-log]
-          {{- include "zkp.smallResources" . | nindent 10 }}
+        {{- include "zkp.version" (list . "zkp-api-gateway") | nindent 8 }}
       containers:
         - name: api-gateway
           {{- include "zkp.container" (list . "zkp-api-gateway") | nindent 10 }}
