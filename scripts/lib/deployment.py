@@ -135,15 +135,16 @@ def deploy(steps, target, prepare=lambda: None):
     if protocol < old_protocol:
         raise Failed(f"{new_name} has an older protocol than {old_name}, and cannot use its database")
     needs_stop = protocol > old_protocol
-    target.begin()
     try:
         if needs_stop:
             steps.say(f"{new_name} has protocol {protocol}, so the old programs must stop first")
             target.try_out(new)
             steps.check()
+            target.begin()
             steps.has_stopped = True
             target.replace_all(new)
         else:
+            target.begin()
             if steps.is_resumed:
                 target.resume()
             prepare()

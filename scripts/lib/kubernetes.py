@@ -57,6 +57,7 @@ class Kubernetes:
 
     def check(self):
         """Raises if this cluster must not be upgraded now."""
+        self.steps.is_resumed = bool(self.changed)  # An earlier run has replaced all pods, so a failure is one of the new version.
         self._rollout(WORKLOADS["coordinator"]).require_majority()
         self.verify()
 

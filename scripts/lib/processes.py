@@ -85,7 +85,7 @@ class Processes:
 
     def end(self):
         """Deletes the record."""
-        self.record.unlink()
+        self.record.unlink(missing_ok=True)
 
     def resume(self):
         """Restores the cluster as it was before a rolling upgrade that has not ended. The nodes of

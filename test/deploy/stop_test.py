@@ -54,6 +54,7 @@ def test_programs_of_a_later_protocol_wait_or_are_refused(deployments: Deploymen
 def test_broken_programs_of_a_later_protocol_stop_nothing(deployments: Deployments, later: Path, cluster: Cluster) -> None:
     plant("coordinator-exits", later)
     gateway = cluster.pid("api-gateway")
+    assert deployments.deploy("rolling", later, (signal.SIGKILL, "in a cluster of their own"))[0] == -signal.SIGKILL
     deployments.take_back("rolling", later, "in a cluster of their own.*cannot start")
     assert cluster.pid("api-gateway") == gateway
 

@@ -60,5 +60,6 @@ while stop api-gateway 2 && (($(count '"phase":') > 0)); do
   # A Service without ready pods keeps using the ending ones, even just after their addresses have gone. Such a connection
   # would hang for a minute. Without the pods' objects it is refused, and the client tries again.
   request DELETE "$core/pods?$(selector api-gateway "$is_old")&gracePeriodSeconds=0"
+  sleep 0.2
 done
 echo "All old programs have stopped"

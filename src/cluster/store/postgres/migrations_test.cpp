@@ -149,6 +149,10 @@ TEST_F(PostgresTest, ANewProtocolWaitsForTheOlderProgramsAndRequeuesTheirTasks) 
     EXPECT_EQ(code_of(waiting), ErrorCode::unavailable);
     EXPECT_THAT(waiting.error().message, HasSubstr("programs of an older protocol"));
   }
+  run(*outsider_, "SET application_name = proofs");
+  PostgresOptions named = options_;
+  named.connection += " application_name=proofs";
+  EXPECT_EQ(code_of(open_postgres_store(named)), ErrorCode::unavailable);
   EXPECT_EQ(ok(store->tasks().find(id)).status, task::Status::assigned);
 
   run(*outsider_, "SET application_name = psql");
