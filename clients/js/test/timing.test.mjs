@@ -76,7 +76,7 @@ test("the addon warns of a loop also if the witness fails", withAddon, () => {
 
 for (const [place, needs, env] of PROVERS) {
   test(`${place}: a uniform cache beside the key makes the first witness uniform, and only "fastest" has a notice`, needs, () => {
-    const header = readFileSync(testdata("../../src/statement/timing.h"), "utf8").split("kFastestTimingNotice =")[1];
+    const header = readFileSync(testdata("../../src/statement/timing.h"), "utf8").match(/kFastestTimingNotice =(.*?");/s)[1];
     const notice = header
       .match(/".*"/g)
       .map((part) => JSON.parse(part))
