@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <grpcpp/security/tls_credentials_options.h>
 #include <gtest/gtest.h>
+#include <openssl/crypto.h>
 
 #include "cluster/rpc/administration_client.h"
 #include "cluster/rpc/test_peers.h"
@@ -14,6 +15,9 @@
 
 namespace zkp::cluster::rpc::tls_test {
 namespace {
+
+// gRPC's threads outlive main(). If OpenSSL cleaned up at the exit, it would lose their error queues.
+[[maybe_unused]] const int kIsOpenSslStarted = OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
 
 using io::certificates::Identity;
 using io::certificates::kGateway;
