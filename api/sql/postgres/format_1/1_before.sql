@@ -1,4 +1,4 @@
--- Converts a database of format 1 (src/cluster/store/format_1.h), in one transaction. This file puts its rows aside and
+-- Converts a database of format 1 (src/network/store/format_1.h), in one transaction. This file puts its rows aside and
 -- removes its tables. Then the migrations make the new tables, and 2_after.sql fills them. The files of circuits, which
 -- are most of the bytes, stay where they are.
 
