@@ -9,7 +9,7 @@
 #include <CLI/CLI.hpp>
 
 // Completes command lines. A shell calls `zkp __complete WORDS` and gets what this program has
-// declared, so the shell scripts (apps/zkp/completion/completion_command.cpp) name no command and no option.
+// declared, so the shell scripts (apps/zkp/completion_command.cpp) name no command and no option.
 namespace zkp::cli {
 
 inline constexpr std::string_view kCompleteCommand = "__complete";

@@ -74,7 +74,7 @@ class BasesWriter {
   virtual base::Result<double> run(WorkFile& out, WorkFile& notes) const = 0;
 };
 
-// The operations on the powers of tau of one curve. The headers in ceremony/powers describe each
+// The operations on the powers of tau of one curve. The headers in trusted_setup/powers describe each
 // one in detail. All run on the threads of the calling TBB arena. They fail with invalid_argument
 // for a malformed input, failed_precondition for an input that must not be used, cancelled, or an
 // error of `out`.

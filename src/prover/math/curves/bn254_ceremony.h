@@ -7,7 +7,7 @@ namespace zkp::prover::math::curves::bn254 {
 
 // The hash of the initial powers of a ceremony, for each power from 1 on. These powers have 384 *
 // 2^power bytes, which is 103 GB even for the smallest file cut from a ceremony of power 28.
-// ceremony/first_challenge_test.cpp has the formula.
+// trusted_setup/powers_contributions_test.cpp has the formula.
 inline constexpr const char* kFirstChallenges[] = {
     // NOLINTNEXTLINE(bugprone-suspicious-missing-comma): each hash takes two lines
     "e809c07e01ec4d01624089c1f4009ec9ba62964e9056113d2fa6f3bfdf29ff2c"
