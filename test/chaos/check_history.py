@@ -1,20 +1,8 @@
-#!/usr/bin/env python3
-"""Holds what a cluster's database says to what its gateway acknowledged. A line for each contradiction; ends with
-status 1 if there is one. The load must have ended.
+"""Holds what a cluster's database says to what its gateway acknowledged."""
 
-  test/chaos/check_history.py RECORD [--database CONNECTION] [--api URL] [--snarkjs-most N]
-
-RECORD is what test/chaos/run kept of the gateway's answers. The database is that of scripts/cluster unless a connection
-string is given.
-"""
-
-import argparse
 import collections
 import itertools
-import subprocess
-import sys
 
-import cluster
 import history
 import proofs
 
@@ -123,42 +111,15 @@ def summary(record, found):
             f"{len(terms)} terms; {again} tasks had several; cancels {dict(cancels)}")
 
 
-def psql(database):
-    """A function for history.read_history."""
-    def query(statement):
-        words = ["-X", "-A", "-t", "-c", statement]
-        if database is None:
-            return cluster.command("psql", *words).splitlines()
-        return subprocess.run(["psql", database, *words], check=True, text=True, capture_output=True).stdout.splitlines()
-    return query
-
-
-def main():
-    """Status 0: no contradiction."""
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("record")
-    parser.add_argument("--database", help="connection string for psql")
-    parser.add_argument("--api", default=cluster.url(), help="gateway that verifies every proof; empty: none does")
-    parser.add_argument("--snarkjs-most", type=int, default=1000, help="proofs that snarkjs verifies; 0: none")
-    arguments = parser.parse_args()
-    with open(arguments.record, encoding="utf-8") as lines:
-        record = history.read_record(lines)
-    found = history.read_history(psql(arguments.database))
-    verifiers = []
-    if arguments.api:
-        verifiers += [lambda tasks: proofs.refused_by_api(arguments.api, tasks),
-                      lambda tasks: proofs.told_otherwise(arguments.api, found.tasks)]
-    if arguments.snarkjs_most:
-        verifiers.append(lambda tasks: proofs.refused_by_snarkjs(tasks, arguments.snarkjs_most))
-    findings = check(record, found, verifiers)
+def is_sound(record, asks_gateway=False, snarkjs_most=0):
+    """Prints each contradiction. The load must have ended. The gateway can verify all proofs, and snarkjs so many of them."""
+    found = history.read_history()
+    verifiers = [proofs.refused_by_api, lambda _: proofs.told_otherwise(found.tasks)] if asks_gateway else []
+    findings = check(record, found, [*verifiers, lambda tasks: proofs.refused_by_snarkjs(tasks, snarkjs_most)])
     for finding in findings:
         print(f"FINDING {finding}")
     print(f"check_history: {summary(record, found)}")
     verified = sum(task["status"] == "completed" for task in found.tasks.values())
-    print(f"check_history: {verified if arguments.api else 0} proofs verified by the gateway, "
-          f"{min(arguments.snarkjs_most, verified)} by snarkjs; {len(findings)} findings")
-    return 1 if findings else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    print(f"check_history: {verified if asks_gateway else 0} proofs verified by the gateway, "
+          f"{min(snarkjs_most, verified)} by snarkjs; {len(findings)} findings")
+    return not findings

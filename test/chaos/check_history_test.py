@@ -1,15 +1,12 @@
-"""The checker finds what is wrong: each test damages a sound history in one way.
-
-  python3 -m unittest discover -s test/chaos -p '*_test.py'
-"""
+"""The checker finds what is wrong: each test damages a sound history in one way."""
 
 import copy
-import os
 import unittest
 
 import check_history
 import history
 import proofs
+from harness import TOP
 
 
 def attempt(number, outcome, term=1, ended=True, assigned_ms=1000):
@@ -131,7 +128,7 @@ class Checker(unittest.TestCase):
     def test_a_verifier_that_refuses_a_proof(self):
         self.expect("a: no", verifiers=[lambda tasks: {name: "no" for name in tasks if name == "a"}])
 
-    @unittest.skipUnless(os.path.isdir(os.path.join(proofs.FOLDER, "../interop/node_modules/snarkjs")),
+    @unittest.skipUnless((TOP / "test/interop/node_modules/snarkjs").is_dir(),
                          "test/interop has no node_modules; scripts/setup installs them")
     def test_snarkjs_refuses_what_is_no_proof(self):
         for row in self.found.tasks.values():
@@ -139,7 +136,3 @@ class Checker(unittest.TestCase):
                             "pi_c": ["1", "2", "1"], "protocol": "groth16", "curve": "bn128"}
         self.expect("a: snarkjs refuses", "c: snarkjs refuses",
                     verifiers=[lambda tasks: proofs.refused_by_snarkjs(tasks, 10)])
-
-
-if __name__ == "__main__":
-    unittest.main()

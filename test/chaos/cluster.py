@@ -1,42 +1,16 @@
 """The cluster of scripts/cluster: what a fault does to a node, who leads, whether all is well."""
 
-import functools
+import http.client
 import json
 import os
-import subprocess
 import sys
 import time
-import urllib.request
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from harness import COORDINATORS, TOP, wait_until
+from harness import COORDINATORS, WORKERS, Api, ClusterScript, wait_until
 
-WORKERS = ("worker-1", "worker-2")
 NODES = ("postgres", *COORDINATORS, *WORKERS, "api-gateway")
-
-
-class ClusterError(Exception):
-    """A command of scripts/cluster that failed, or a state that did not come in time."""
-
-
-def command(*words):
-    """Runs scripts/cluster and returns what it wrote."""
-    done = subprocess.run([os.path.join(TOP, "scripts", "cluster"), *words], text=True, check=False,
-                          stdin=subprocess.DEVNULL, capture_output=True)
-    if done.returncode != 0:
-        raise ClusterError(f"scripts/cluster {' '.join(words)}: {done.stderr.strip()}")
-    return done.stdout
-
-
-@functools.cache
-def address(node, kind="http"):
-    """HOST:PORT"""
-    return command("address", node, kind).strip()
-
-
-def url(node="api-gateway"):
-    """Of a node's HTTP server."""
-    return f"http://{address(node)}"
+script = ClusterScript({name: value for name, value in os.environ.items() if name.startswith("ZKP_")})
 
 
 def start(node):
@@ -45,8 +19,8 @@ def start(node):
     until = time.monotonic() + 60
     while True:
         try:
-            return command("start", node)
-        except ClusterError:
+            return script("start", node)
+        except AssertionError:
             if not node.startswith("postgres") or time.monotonic() > until:
                 raise
 
@@ -54,35 +28,33 @@ def start(node):
 def seconds_until(seconds, what, condition):
     """Asks the condition until it holds; how long it took, in seconds."""
     begin = time.monotonic()
-    try:
-        wait_until(what, condition, seconds, pause_s=0.02)
-    except AssertionError as error:
-        raise ClusterError(error) from error
+    wait_until(what, condition, seconds, pause_s=0.02)
     return time.monotonic() - begin
 
 
-def get_json(page, seconds=2):
-    """The JSON at an address; None if nobody answers with one."""
+def call(method, path, body=None, headers=None, node="api-gateway", seconds=15):
+    """(status, answer); (0, the reason) if none came."""
+    api = Api(f"http://{script.address(node)}", os.environ.get("ZKP_API_KEY", ""), seconds)
     try:
-        with urllib.request.urlopen(page, timeout=seconds) as answer:
-            return json.load(answer)
-    except (OSError, ValueError):
-        return None
+        status, text = api.send(method, path, body and json.dumps(body).encode(), headers)
+        return status, json.loads(text) if status < 300 else text
+    except (OSError, http.client.HTTPException, ValueError) as error:
+        return 0, repr(error)
 
 
-def leader(but=None):
-    """The coordinator that says that it leads, in the latest term of those who say so; `but` is not asked."""
-    found = None
+def leader():
+    """The coordinator that says that it leads, in the latest term of those who say so."""
+    claims = []
     for node in COORDINATORS:
-        health = None if node == but else get_json(f"{url(node)}/health", 0.5)
-        if health and health["raft"]["is_leader"]:
-            found = max(found or (0, ""), (health["raft"]["term"], node))
-    return found[1] if found else None
+        status, health = call("GET", "/health", node=node, seconds=0.5)
+        if status == 200 and health["raft"]["is_leader"]:
+            claims.append((health["raft"]["term"], node))
+    return max(claims)[1] if claims else None
 
 
 def number(statement):
     """What a statement that selects one number returns."""
-    return float(command("psql", "-Atc", statement))
+    return float(script("psql", "-Atc", statement))
 
 
 def wait_for_the_rest(look=lambda: None):
@@ -98,16 +70,10 @@ def wait_for_the_rest(look=lambda: None):
     print(f"{left} tasks left {time.monotonic() - begin:.1f} s after the load", flush=True)
 
 
-def new_record():
-    """A file for what the gateway acknowledges."""
-    return os.path.join(os.environ.get("ZKP_CLUSTER_DIR", os.path.join(TOP, "build", "cluster")),
-                        f"acknowledged-{time.strftime('%Y%m%d-%H%M%S')}.jsonl")
-
-
 def is_ready():
     """One leader, two followers, every worker active, and a gateway that can say so."""
-    state = get_json(f"{url()}/api/v1/cluster")
-    if not state or not state.get("leader_id"):
+    status, state = call("GET", "/api/v1/cluster", seconds=2)
+    if status != 200 or not state.get("leader_id"):
         return False
     roles = sorted(node["role"] for node in state["coordinators"])
     active = [worker for worker in state["workers"] if worker["state"] == "active"]

@@ -45,7 +45,7 @@ def choose(random, cuts=False, standby=False):
 def strike(kind, node):
     """Does it."""
     if kind == "stop":
-        cluster.command("stop", node)
+        cluster.script("stop", node)
     elif kind == "partition":
         isolated.partition(node, "add")
     elif kind == "fill":
@@ -53,7 +53,7 @@ def strike(kind, node):
     elif kind in CUTS:
         strike(CUTS[kind], f"proxy-{node}")
     else:
-        cluster.command("kill", node, "KILL" if kind == "kill" else "STOP")
+        cluster.script("kill", node, "KILL" if kind == "kill" else "STOP")
 
 
 def cure(kind, node):
@@ -66,7 +66,7 @@ def cure(kind, node):
         isolated.set_disk(node, is_full=False)
         cluster.seconds_until(60, f"{node} runs", lambda: not cluster.start(node) and cluster.is_ready())  # it may have ended
     elif kind == "freeze":
-        cluster.command("kill", node, "CONT")
+        cluster.script("kill", node, "CONT")
     else:
         cluster.start(node)
 
@@ -77,8 +77,7 @@ def carry_out(fault):
         return switch_over.carry_out(fault.kind, fault.seconds)
     led = cluster.leader()
     node = fault.node or led
-    if node is None:
-        raise cluster.ClusterError("nobody leads before the fault")
+    assert node, "nobody leads before the fault"
     words = [str(fault) if fault.node else f"{fault} {node}"]
     term = cluster.number("SELECT term FROM leadership")
     begin = time.monotonic()

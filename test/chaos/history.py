@@ -4,6 +4,8 @@ import dataclasses
 import hashlib
 import json
 
+import cluster
+
 QUERY = """
 SELECT json_build_object(
   'id', t.id, 'key', t.idempotency_key, 'circuit_type', t.circuit_type, 'circuit', t.circuit_id,
@@ -22,8 +24,8 @@ KEYS = "SELECT json_build_object('digest', key_digest, 'key', verification_key_j
 @dataclasses.dataclass
 class Record:
     """What the gateway said: the 202s in order, and for tasks that were to be cancelled how that ended."""
-    acknowledged: list
-    cancels: dict
+    acknowledged: list  # of {"task_id": ..., "key": ..., "circuit_type": ..., "inputs": [...]}
+    cancels: dict  # by task: "won" for 200, "lost" for 409, or "unknown" if an answer did not come
 
 
 @dataclasses.dataclass
@@ -38,18 +40,7 @@ def stored_key(key):
     return "hash " + hashlib.sha256(f"default\n{key}".encode()).hexdigest()
 
 
-def read_record(lines):
-    """From the lines that load.py wrote."""
-    record = Record([], {})
-    for line in map(json.loads, lines):
-        if "cancel" in line:
-            record.cancels[line["task_id"]] = line["cancel"]
-        else:
-            record.acknowledged.append(line)
-    return record
-
-
-def read_history(query):
-    """`query` takes a statement and returns its rows as lines of JSON."""
-    tasks = {task["id"]: task for task in map(json.loads, query(QUERY))}
-    return History(tasks, {row["digest"]: row["key"] for row in map(json.loads, query(KEYS))})
+def read_history():
+    """From the cluster's database."""
+    tasks, keys = (map(json.loads, cluster.script("psql", "-XAtc", query).splitlines()) for query in (QUERY, KEYS))
+    return History({task["id"]: task for task in tasks}, {row["digest"]: row["key"] for row in keys})

@@ -12,12 +12,12 @@ AVAILABLE = "CHAOS_DISK_SIZE" in os.environ
 def partition(coordinator, action):
     """Nobody reaches the coordinator, but it still reaches the others. `action`: add or del."""
     for kind in ("raft", "grpc"):
-        port = cluster.address(coordinator, kind).rpartition(":")[2]
+        port = str(cluster.script.port(coordinator, kind))
         subprocess.run(["ip", "rule", action, "priority", "1", "dport", port, "blackhole"], check=True)
 
 
 def set_disk(node, is_full):
-    folder = os.path.join(os.environ["ZKP_CLUSTER_DIR"], node)
+    folder = cluster.script.folder / node
 
     def resize():  # fails if the node has just written more
         size = max(shutil.disk_usage(folder).used, 1) if is_full else os.environ["CHAOS_DISK_SIZE"]

@@ -1,14 +1,10 @@
 """Proofs, looked at again: by the gateway, and by snarkjs, which shares no code with us."""
 
 import concurrent.futures
-import json
-import os
 import random
-import subprocess
 
-import load
-
-FOLDER = os.path.dirname(os.path.abspath(__file__))
+import cluster
+from harness.verifier import verdict_of_snarkjs
 
 
 def _each(function, items):
@@ -18,20 +14,20 @@ def _each(function, items):
         return {key: reason for key, reason in reasons if reason}
 
 
-def refused_by_api(api, tasks):
+def refused_by_api(tasks):
     """Has the gateway verify every proof."""
     def reason(item):
         task = item[0]
         body = {"circuit_type": task["circuit"], "proof": task["proof"], "public_signals": task["public_signals"]}
-        status, answer = load.call("POST", f"{api}/api/v1/verify", body)
+        status, answer = cluster.call("POST", "/api/v1/verify", body)
         return None if status == 200 and answer["verified"] else f"the gateway refuses its proof: {status}: {answer}"
     return _each(reason, tasks)
 
 
-def told_otherwise(api, tasks):
+def told_otherwise(tasks):
     """Tasks of which the gateway does not say what the database says."""
     def reason(task):
-        status, answer = load.call("GET", f"{api}/api/v1/proof/{task['id']}")
+        status, answer = cluster.call("GET", f"/api/v1/proof/{task['id']}")
         if status != 200 or answer["status"] != task["status"]:
             return f"is {task['status']}, and the gateway says: {status}: {answer}"
         result = answer.get("result", {"proof": None, "public_signals": None})
@@ -43,12 +39,4 @@ def told_otherwise(api, tasks):
 def refused_by_snarkjs(tasks, most):
     """Has snarkjs verify so many of the proofs, each against the key that its task names."""
     chosen = random.Random(1).sample(sorted(tasks), min(most, len(tasks)))
-    if not chosen:
-        return {}
-    lines = [json.dumps({"id": key, "key": tasks[key][1], "proof": tasks[key][0]["proof"],
-                         "signals": tasks[key][0]["public_signals"]}) for key in chosen]
-    done = subprocess.run(["node", os.path.join(FOLDER, "verify_proofs.mjs")], input="\n".join(lines), text=True,
-                          check=True, capture_output=True)
-    verdicts = dict(line.split(" ", 1) for line in done.stdout.splitlines())
-    return {key: f"snarkjs refuses its proof: {verdicts.get(key, 'no answer')}" for key in chosen
-            if verdicts.get(key) != "true"}
+    return {name: "snarkjs refuses its proof" for name in chosen if not verdict_of_snarkjs(tasks[name][1], tasks[name][0])}

@@ -19,8 +19,8 @@ def form(**parts):
 
 
 class Api:
-    def __init__(self, url, key=""):
-        self.url, self.key = url, key
+    def __init__(self, url, key="", timeout_s=TIMEOUT_S):
+        self.url, self.key, self.timeout_s = url, key, timeout_s
 
     def send(self, method, path, body=None, headers=None):
         """The status and the text of the response."""
@@ -29,7 +29,7 @@ class Api:
             headers["Authorization"] = f"Bearer {self.key}"
         request = urllib.request.Request(self.url + path, body, headers, method=method)
         try:
-            response = OPENER.open(request, timeout=TIMEOUT_S)
+            response = OPENER.open(request, timeout=self.timeout_s)
         except urllib.error.HTTPError as refusal:
             response = refusal
         with response:

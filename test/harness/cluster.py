@@ -9,6 +9,7 @@ from .api import Api
 from .commands import ENVIRONMENT, TOP, attempt, program, run
 
 COORDINATORS = ["coordinator-1", "coordinator-2", "coordinator-3"]
+WORKERS = ["worker-1", "worker-2"]
 
 
 class PortTaken(Exception):

@@ -13,20 +13,19 @@ def snarkjs_process():
     script = """
         for await (const line of (await import("readline")).createInterface(process.stdin)) {
           const [key, { public_signals, proof }] = JSON.parse(line);
-          console.log(await (await import("snarkjs"))[key.protocol].verify(key, public_signals, proof));
+          console.log(await (await import("snarkjs"))[key.protocol].verify(key, public_signals, proof).catch(console.error));
         }
         process.exit();"""
     command = ["node", "--input-type=module", "-e", script]
     return subprocess.Popen(command, cwd=TOP / "test/interop", stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
 
-def verdicts_of_snarkjs(claims):
-    """For each pair of a verification key and the result of a task."""
+def verdict_of_snarkjs(key, result):
+    """For a verification key and the result of a task. An error of snarkjs is printed, and counts as a refusal."""
     process = snarkjs_process()
-    for claim in claims:
-        print(json.dumps(claim), file=process.stdin, flush=True)
-    return [process.stdout.readline() == "true\n" for _ in claims]
+    print(json.dumps([key, result]), file=process.stdin, flush=True)
+    return process.stdout.readline() == "true\n"
 
 
 def snarkjs_accepts(key, results):
-    return set(verdicts_of_snarkjs([(key, result) for result in results])) == {True}
+    return {verdict_of_snarkjs(key, result) for result in results} == {True}

@@ -6,7 +6,7 @@ from typing import Any
 
 from harness import dev, run
 from harness.operated import ZKP, Operated, compiled, vote
-from harness.verifier import verdicts_of_snarkjs
+from harness.verifier import verdict_of_snarkjs
 from proof_systems import files_of, key_of, powers
 
 UNIVERSAL = ["plonk", "fflonk"]
@@ -60,7 +60,7 @@ class ProofSystems(Operated):
             self.assertIn("proof.json is what the worker signed", self.succeeds(*receipt, "--proof", proof))
             another = self.completes(self.api.submit(vote(name=system)))["result"]["proof"]
             self.fails("the receipt is not for this file", *receipt, "--proof", self.write("another.json", another))
-        self.assertEqual(verdicts_of_snarkjs(claims), [True, True])
+        self.assertEqual([verdict_of_snarkjs(*claim) for claim in claims], [True, True])
 
     def test_a_key_is_checked_against_its_powers_of_tau(self) -> None:
         for system in UNIVERSAL:
