@@ -7,8 +7,8 @@ import time
 from urllib.parse import urlsplit
 
 import pytest
-from harness import COORDINATORS, TIMEOUT_S, wait_until
-from running_network import WORKERS, long_task, tiny_task
+from harness import COORDINATORS, TIMEOUT_S, WORKERS, wait_until
+from running_network import long_task, tiny_task
 
 PROMISED_ELECTION_S = 10
 

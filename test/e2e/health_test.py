@@ -3,8 +3,8 @@
 import time
 
 import pytest
-from harness import COORDINATORS, wait_until
-from running_network import NODES, WORKERS
+from harness import COORDINATORS, WORKERS, wait_until
+from running_network import NODES
 
 
 @pytest.mark.parametrize("node", NODES)

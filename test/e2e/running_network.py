@@ -4,9 +4,8 @@ import abc
 import json
 import time
 
-from harness import COORDINATORS, wait_until
+from harness import COORDINATORS, WORKERS, wait_until
 
-WORKERS = ["worker-1", "worker-2"]
 NODES = ["postgres", *COORDINATORS, *WORKERS, "api-gateway"]
 
 

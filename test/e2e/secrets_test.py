@@ -4,9 +4,9 @@ import secrets
 from pathlib import Path
 
 import pytest
-from harness import COORDINATORS, TOP, Service, attempt, run, wait_until
+from harness import COORDINATORS, TOP, WORKERS, Service, attempt, run, wait_until
 from network_of_processes import Processes
-from running_network import WORKERS, long_task, tiny_task
+from running_network import long_task, tiny_task
 
 
 @pytest.fixture

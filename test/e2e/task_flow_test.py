@@ -6,9 +6,8 @@ import time
 from types import SimpleNamespace
 
 import pytest
-from harness import COORDINATORS, TOP, wait_until
+from harness import COORDINATORS, TOP, WORKERS, wait_until
 from harness.verifier import snarkjs_accepts
-from running_network import WORKERS
 
 BODY = {"circuit_type": "merkle_tree", "public_inputs": ["1", "2", "3"], "private_inputs": ["secret1", "secret2"]}
 PROMISED_S = 30

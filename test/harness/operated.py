@@ -165,9 +165,9 @@ class Operated(unittest.TestCase):
     def port_of_leader(self):
         return self.cluster.port(self.leader(), "grpc")
 
-    def worker(self, *arguments, port=None, before=(), **settings):
+    def worker(self, *arguments, port=None, coordinators=None, before=(), **settings):
         """Starts worker-1, which the cluster must have stopped."""
-        coordinators = f"127.0.0.1:{port}" if port else self.cluster.address("coordinators")
+        coordinators = f"127.0.0.1:{port}" if port else coordinators or self.cluster.address("coordinators")
         command = [*before, program("zkp-worker"), "--id", "worker-1", "--coordinators", coordinators, *arguments]
         command += ["--certificates", self.cluster.folder / "certificates/worker-1", "--data-dir", self.folder / "worker"]
         command += ["--http-listen", self.cluster.address("worker-1")]

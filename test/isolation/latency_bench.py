@@ -16,10 +16,10 @@ import time
 
 import yaml
 from expensive import CIRCUITS, MIB, all_requests
-from harness import TOP, memory_mib
+from harness import TOP, WORKERS, memory_mib
 from harness.operated import TINY
 from memory_cap import memory_cap
-from shared import WORKERS, Shared
+from shared import Shared
 
 CONNECTIONS, SECONDS = 20, 3
 GATEWAY_MIB, WORKER_MIB = 512, 256

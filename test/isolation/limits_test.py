@@ -6,9 +6,9 @@ import re
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from harness import wait_until
+from harness import WORKERS, wait_until
 from harness.operated import TINY, padded, vote
-from shared import WORKERS, Shared
+from shared import Shared
 from tenant import Tenant, tree, witness_of, witness_with_values
 
 MIB = 1 << 20

@@ -8,9 +8,9 @@ import statistics
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from harness import COORDINATORS, Cluster, wait_until
+from harness import COORDINATORS, WORKERS, Cluster, wait_until
 from harness.operated import TINY
-from shared import WORKERS, Shared
+from shared import Shared
 
 PROJECTS = [1, 1000]
 WAITING, ROUNDS, TASKS_IN_ROUND = 6000, 3, 600

@@ -5,7 +5,6 @@ import itertools
 from harness.operated import Operated
 from tenant import Tenant
 
-WORKERS = ["worker-1", "worker-2"]
 NUMBERS = itertools.count(1)
 
 

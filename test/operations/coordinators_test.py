@@ -53,10 +53,7 @@ class Coordinators(Operated):
         self.cluster("stop", "worker-1")
         follower = next(node for node in COORDINATORS if not self.cluster.api(node).get("/health")["raft"]["is_leader"])
         # It finds the leader only by the follower's hint. Its sandbox allows the ports in this list.
-        moved = f"127.0.0.2:{self.cluster.port(follower, 'grpc')},{self.cluster.address('coordinators')}"
-        command = [program("zkp-worker"), "--id", "worker-1", "--coordinators", moved, "--data-dir", self.folder / "worker"]
-        command += ["--certificates", self.cluster.folder / "certificates/worker-1", "--http-listen", self.cluster.address("worker-1")]
-        self.enterContext(Service(self.folder / "worker.log", *command))
+        self.worker(coordinators=f"127.0.0.2:{self.cluster.port(follower, 'grpc')},{self.cluster.address('coordinators')}")
         self.completes(self.accepted())
 
         self.each("stop", *COORDINATORS)

@@ -33,7 +33,6 @@ class ProofSystems(Operated):
         self.assertIn(message, result.stderr)
 
     def test_from_registration_to_the_receipt(self) -> None:
-        claims = []
         for system in UNIVERSAL:
             added = self.succeeds("circuit", "add", system, *files_of(system), "--inputs", self.inputs)
             self.assertRegex(added, rf"Proof system +{system}\nCurve +bn128\nKey +contributed")
@@ -45,7 +44,7 @@ class ProofSystems(Operated):
             self.assertEqual(task["result"]["public_signals"], ["6", "2"])
             self.assertRegex(self.succeeds("proof", "status", task["task_id"]), rf"Proof system +{system}\n")
             self.succeeds(system, "verify", out / "verification_key.json", public, proof)
-            claims.append((self.api.get(task["verification_key"]), task["result"]))
+            self.assertTrue(verdict_of_snarkjs(self.api.get(task["verification_key"]), task["result"]))
 
             calldata = self.succeeds("zkey", "export", "soliditycalldata", public, proof)
             self.assertEqual(self.succeeds("proof", "wait", task["task_id"], "--calldata"), calldata)
@@ -60,7 +59,6 @@ class ProofSystems(Operated):
             self.assertIn("proof.json is what the worker signed", self.succeeds(*receipt, "--proof", proof))
             another = self.completes(self.api.submit(vote(name=system)))["result"]["proof"]
             self.fails("the receipt is not for this file", *receipt, "--proof", self.write("another.json", another))
-        self.assertEqual([verdict_of_snarkjs(*claim) for claim in claims], [True, True])
 
     def test_a_key_is_checked_against_its_powers_of_tau(self) -> None:
         for system in UNIVERSAL:

@@ -141,29 +141,12 @@ class Fleet:
     def start(self) -> None:
         folder, coordinators = self.cluster.folder, self.cluster.run.address("coordinators")
         for first in range(0, self.size, MOST_IN_A_PROCESS):
+            command = [PROGRAMS / "zkp-stand-ins", "--name", f"stand-in-{self.size}-{first}", "--slots", str(self.slots)]
+            command += ["--count", str(min(MOST_IN_A_PROCESS, self.size - first)), "--coordinators", coordinators]
+            command += ["--certificates", folder / "certificates", "--proofs", folder / "proofs.json"]
             with (folder / "logs/stand-ins.log").open("a") as log:
-                self.terms[
-                    subprocess.Popen(
-                        [
-                            PROGRAMS / "zkp-stand-ins",
-                            "--name",
-                            f"stand-in-{self.size}-{first}",
-                            "--slots",
-                            str(self.slots),
-                            "--count",
-                            str(min(MOST_IN_A_PROCESS, self.size - first)),
-                            "--coordinators",
-                            coordinators,
-                            "--certificates",
-                            folder / "certificates",
-                            "--proofs",
-                            folder / "proofs.json",
-                        ],
-                        stdout=subprocess.PIPE,
-                        stderr=log,
-                        bufsize=0,
-                    )
-                ] = 0
+                process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=log, bufsize=0)
+            self.terms[process] = 0
             self.wait_for_welcomes(0)
 
     def close(self) -> None:

@@ -9,10 +9,10 @@ from pathlib import Path
 from typing import Any
 
 from faulty_proxy import Exchange, down, in_turn, lies, silent, works
-from harness import COORDINATORS, TOP, memory_mib, run, wait_until
+from harness import COORDINATORS, TOP, WORKERS, memory_mib, run, wait_until
 from harness.operated import ZKP, compiled, vote
 from releases import uploads
-from stored import MIB, WORKERS, Stored
+from stored import MIB, Stored
 
 SECRET = "8142374659182736450918273645091827364509182736450918273645"
 

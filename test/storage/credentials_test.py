@@ -5,9 +5,9 @@ import threading
 
 from expiring_storage import Exchange, ExpiringStorage, Key
 from faulty_proxy import refuses
-from harness import wait_until
+from harness import WORKERS, wait_until
 from harness.operated import vote
-from stored import MIB, WORKERS, Stored
+from stored import MIB, Stored
 
 
 class TemporaryCredentials(Stored):

@@ -3,9 +3,9 @@
 import json
 
 from faulty_proxy import Exchange, cuts_after, down, in_turn, lies, loses_the_answer, refuses, silent, trickles, works
-from harness import COORDINATORS, wait_until
+from harness import COORDINATORS, WORKERS, wait_until
 from harness.operated import TINY, vote
-from stored import MIB, WORKERS, Stored, digest_of
+from stored import MIB, Stored, digest_of
 
 
 class Faults(Stored):

@@ -12,9 +12,9 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from harness import COORDINATORS, ENVIRONMENT, TOP, memory_mib, repeatedly, snarkjs, wait_until
+from harness import COORDINATORS, ENVIRONMENT, TOP, WORKERS, memory_mib, repeatedly, snarkjs, wait_until
 from harness.operated import TINY, ZKP, relay
-from stored import MIB, WORKERS, Stored
+from stored import MIB, Stored
 
 FILES = TOP / "build/large-circuit"
 

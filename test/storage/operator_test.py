@@ -6,9 +6,9 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 
 from faulty_proxy import Exchange, in_turn, lies, silent, works
-from harness import COORDINATORS, Service, program, repeatedly, run, wait_until
+from harness import COORDINATORS, WORKERS, Service, program, repeatedly, run, wait_until
 from harness.operated import TINY, vote
-from stored import MIB, WORKERS, Stored, digest_of
+from stored import MIB, Stored, digest_of
 
 SERVICES = [*WORKERS, *COORDINATORS, "api-gateway"]
 

@@ -7,10 +7,9 @@ from pathlib import Path
 from typing import Any
 
 from faulty_proxy import FaultyProxy
-from harness import wait_until
+from harness import WORKERS, wait_until
 from harness.operated import Operated, circuit_files
 
-WORKERS = ["worker-1", "worker-2"]
 MIB = 1 << 20
 
 

@@ -2,11 +2,11 @@
 
 import asyncio
 import contextvars
-import http.server
 import json
 import threading
 
 import pytest
+from harness.server import Handler, Server
 
 zkp_network = pytest.importorskip("zkp_network", reason="scripts/ci clients languages installs the wheel for these tests")
 
@@ -17,24 +17,22 @@ def client():
     results = [{"cursor": name, "task": {"task_id": name, "status": "cancelled", "circuit": "a@1"}} for name in "12"]
     pages, has_ended = [(results, "2"), ([], "3")], threading.Event()
 
-    class Handler(http.server.BaseHTTPRequestHandler):
+    class Gateway(Handler):
         def do_GET(self):
             if not pages:
                 has_ended.wait()
                 return
-            self.answer(dict(zip(("results", "next_cursor"), pages.pop(0), strict=True), has_more=False))
+            self.reply(dict(zip(("results", "next_cursor"), pages.pop(0), strict=True), has_more=False))
 
         def do_POST(self):
-            self.answer({"task_id": json.loads(self.rfile.read(int(self.headers["Content-Length"])))["labels"]["id"]})
+            self.reply({"task_id": json.loads(self.read_body())["labels"]["id"]})
 
-        def answer(self, body):
-            self.wfile.write(b"HTTP/1.0 200 OK\r\n\r\n" + json.dumps(body).encode())
+        def reply(self, value):
+            self.answer(200, body=json.dumps(value).encode())
 
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
-        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
-        yield zkp_network.Client(f"http://127.0.0.1:{server.server_port}", "")
+    with Server(Gateway) as server:
+        yield zkp_network.Client(server.url, "")
         has_ended.set()
-        server.shutdown()
 
 
 def test_a_request_runs_in_the_context_of_its_caller(client, monkeypatch):
