@@ -62,19 +62,12 @@ export async function checkCeremony() {
     assert.match(ours.stdout, /contribution #1 Zoë:\n/);
     assert.ok(ours.stdout.includes(`Beacon generator: ${beaconValue}\nBeacon iterations Exp: 10\n`));
   });
-  await check("zkp prints the contribution's hash that snarkjs computes", async () => {
-    const hash = await snarkjs.zKey.contribute(file("c3.zkey"), file("h.zkey"), "hash", "entropy");
-    const words = Buffer.from(hash).toString("hex").match(/.{8}/g);
-    assert.ok(oursAccepts("h.zkey").stdout.includes(words.slice(0, 4).join(" ")));
+  // tutorial.mjs compares a beacon that has a name, and exports.mjs the hashes of contributions.
+  await check("a beacon without a name gives the same key as snarkjs', byte for byte", async () => {
+    zkpOk("zkey", "beacon", file("circuit.zkey"), file("b1.zkey"), beaconValue, "11");
+    await snarkjs.zKey.beacon(file("circuit.zkey"), file("b2.zkey"), "", beaconValue, "11");
+    assert.ok(readFileSync(file("b1.zkey")).equals(readFileSync(file("b2.zkey"))));
   });
-  for (const [name, iterations] of [["a beacon with a name", "10"], ["", "11"]]) {
-    await check(`a beacon of 2^${iterations} hashes gives the same key as snarkjs', byte for byte`, async () => {
-      const named = name === "" ? [] : [`--name=${name}`];
-      zkpOk("zkey", "beacon", file("circuit.zkey"), file("b1.zkey"), beaconValue, iterations, ...named);
-      await snarkjs.zKey.beacon(file("circuit.zkey"), file("b2.zkey"), name, beaconValue, iterations);
-      assert.ok(readFileSync(file("b1.zkey")).equals(readFileSync(file("b2.zkey"))));
-    });
-  }
   await check("a key without a contribution, one of development and a damaged one are refused", async () => {
     assert.match(oursAccepts("initial.zkey").stderr, /no contribution, so anyone can forge/);
     zkpOk("groth16", "setup", file("circuit.r1cs"), file("d.zkey"));
