@@ -1,7 +1,6 @@
 // The page of a registered circuit: its form and its versions.
 import { strict as assert } from "node:assert";
-import { writeFileSync } from "node:fs";
-import { file } from "../interop/tools.mjs";
+import { saved } from "../interop/tools.mjs";
 import { inspect, open, shows } from "./browser.mjs";
 import { api, registerVote, url } from "./cluster.mjs";
 
@@ -26,8 +25,7 @@ export async function testCircuits(inPage) {
   await inPage("input.json fills the form, also with numbers that JavaScript would round", async ({ page }) => {
     await open(page, `${url}/#/circuits/vote`, "vote");
     const large = (2n ** 200n + 1n).toString();
-    writeFileSync(file("input.json"), `{"weights": [${large}, "2", 3], "choice": 1}`);
-    await (await page.$('input[type="file"]')).uploadFile(file("input.json"));
+    await (await page.$('input[type="file"]')).uploadFile(saved("input.json", `{"weights": [${large}, "2", 3], "choice": 1}`));
     await page.waitForFunction(() => document.querySelector('[name="choice"]').value === "1");
     assert.equal(await page.$eval('[name="weights"]', (field) => field.value), `${large}\n2\n3`);
   });

@@ -1,8 +1,7 @@
 // The cluster (scripts/cluster) whose dashboard is tested, and a circuit that it does not have from the start.
 import { strict as assert } from "node:assert";
-import { writeFileSync } from "node:fs";
 import { Api, cluster } from "../harness/network.mjs";
-import { compileText, file, zkpOk } from "../interop/tools.mjs";
+import { compileText, file, saved, zkpOk } from "../interop/tools.mjs";
 
 export { cluster };
 export const url = `http://${cluster("address", "api-gateway")}`;
@@ -56,7 +55,7 @@ template Vote() {
 component main {public [choice]} = Vote();
 `;
   compileText("vote", source);
-  writeFileSync(file("vote.json"), JSON.stringify({ weights: [1, 2, 3], choice: 1 }));
+  saved("vote.json", { weights: [1, 2, 3], choice: 1 });
   for (const key of keys) zkpOk("groth16", "setup", file("vote.r1cs"), file(key));
 }
 

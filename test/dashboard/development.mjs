@@ -1,6 +1,7 @@
 // The dashboard of a new `zkp dev`, which has no API keys and few values to draw.
 import { strict as assert } from "node:assert";
 import { testdata } from "../harness/files.mjs";
+import { Api } from "../harness/network.mjs";
 import { zkpOk } from "../interop/tools.mjs";
 import { inspect, open, shows } from "./browser.mjs";
 import { startDevelopmentNetwork } from "./fixture.mjs";
@@ -24,12 +25,7 @@ async function requestProof(t, zkey, ...options) {
   const url = await startDevelopmentNetwork(t);
   const files = ["--wasm", testdata("product.wasm"), "--zkey", testdata(zkey)];
   zkpOk("circuit", "add", "product", ...files, ...options, "--url", url);
-  const answer = await fetch(`${url}/api/v1/proof`, {
-    method: "POST",
-    headers: { "Content-Type": "application/json" },
-    body: JSON.stringify({ circuit_type: "product@1", inputs: { x: 5, y: 7 } }),
-  });
-  return { url, id: (await answer.json()).task_id };
+  return { url, id: await new Api(url).submit({ circuit_type: "product@1", inputs: { x: 5, y: 7 } }) };
 }
 
 async function showProofSystems({ page, t }) {

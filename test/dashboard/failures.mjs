@@ -1,4 +1,5 @@
 // What the overview shows when nodes fail.
+import { clusterWith } from "../harness/network.mjs";
 import { inspect, open, shows } from "./browser.mjs";
 import { cluster, submit, url } from "./cluster.mjs";
 
@@ -36,9 +37,7 @@ export async function testFailures(inPage) {
   await inPage("each page warns of a gateway that needs no API keys", async ({ page, t }) => {
     const restart = (withoutKeys) => {
       cluster("stop", "api-gateway");
-      process.env.ZKP_NO_API_KEYS = String(withoutKeys);
-      cluster("start", "api-gateway");
-      delete process.env.ZKP_NO_API_KEYS;
+      clusterWith({ ZKP_NO_API_KEYS: String(withoutKeys) }, "start", "api-gateway");
     };
     t.after(() => restart(false));
     restart(true);

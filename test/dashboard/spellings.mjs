@@ -1,18 +1,16 @@
 // The form reads input files as snarkjs does, however they are spelled.
 import { strict as assert } from "node:assert";
-import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { R } from "../harness/files.mjs";
 import * as spelled from "../interop/spelled.mjs";
-import { file, zkpOk } from "../interop/tools.mjs";
+import { saved, zkpOk } from "../interop/tools.mjs";
 import { inspect, shows } from "./browser.mjs";
 import { api, changeAnswers, url } from "./cluster.mjs";
 
 async function submitFile(page, circuit, text) {
   await page.goto("about:blank");
   await page.goto(`${url}/#/circuits/${circuit}`);
-  writeFileSync(file("spelled.json"), spelled.someEncoding(text));
-  await (await page.waitForSelector('input[type="file"]')).uploadFile(file("spelled.json"));
+  await (await page.waitForSelector('input[type="file"]')).uploadFile(saved("spelled.json", spelled.someEncoding(text)));
   await page.waitForFunction(() => document.querySelector("#inputs textarea").value !== "");
   await page.click("#submit");
 }

@@ -4,7 +4,7 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { top } from "../harness/files.mjs";
@@ -13,7 +13,7 @@ import { hasBrowser, withWebsite } from "./browser.mjs";
 import { checkLikeSnarkjs } from "./like_snarkjs.mjs";
 import { removeWasm } from "./like_snarkjs/places.mjs";
 import { Api, withDev } from "../harness/network.mjs";
-import { check, compileCircuit, file, skip, zkpOk } from "./tools.mjs";
+import { check, compileCircuit, file, saved, skip, zkpOk } from "./tools.mjs";
 
 const client = join(top, "clients/js");
 
@@ -39,13 +39,10 @@ function exampleOf(language) {
 
 function writeExamples() {
   const changed = exampleOf("js").replace('require("snarkjs")', 'require("zkp-network")');
-  writeFileSync(file("app/example.cjs"), changed);
-  writeFileSync(file("app/configure.cjs"), 'require("zkp-network").configure({ url: process.env.SERVER });');
-  writeFileSync(file("app/example.mjs"), changed.replace(/const (\w+) = require\((.*)\)/g, "import * as $1 from $2"));
-  writeFileSync(
-    file("app/where.mjs"),
-    'import { where } from "zkp-network"; console.log(JSON.stringify(await where()));',
-  );
+  saved("app/example.cjs", changed);
+  saved("app/configure.cjs", 'require("zkp-network").configure({ url: process.env.SERVER });');
+  saved("app/example.mjs", changed.replace(/const (\w+) = require\((.*)\)/g, "import * as $1 from $2"));
+  saved("app/where.mjs", 'import { where } from "zkp-network"; console.log(JSON.stringify(await where()));');
 }
 
 function run(program, settings) {
@@ -141,7 +138,7 @@ async function checkExamples(url) {
     assert.match(stderr, /no modules.*configure.*install the package/);
   });
   await check("client: a process that was killed while it waited gets its proof, and not another one", async () => {
-    writeFileSync(file("app/interrupted.mjs"), interrupted);
+    saved("app/interrupted.mjs", interrupted);
     const before = await tasksOf(url);
     assert.equal(run("interrupted.mjs", { ZKP_URL: url, KEY: "killed-order", KILL: "1" }).signal, "SIGKILL");
     const { stdout, stderr } = run("interrupted.mjs", { ZKP_URL: url, KEY: "killed-order" });

@@ -34,16 +34,17 @@ function changeDigit(text, position) {
   return text.slice(0, position) + digit + text.slice(position + 1);
 }
 
-async function checkChangedDigits(name, value, judge) {
+// `statementWith` returns the key, the signals and the proof, of which one is the changed value.
+async function checkChangedDigits(name, value, statementWith) {
   let count = 0;
   for (const { text, replace } of numbersIn(value)) {
     // The last digit, and every tenth before it. A limb has 19 digits, so each limb changes.
     for (let position = text.length - 1; position >= 0; position -= 10) {
       const changed = changeDigit(text, position);
       if (BigInt(changed) === BigInt(text)) continue;
-      const { ours, theirs } = await judge(replace(changed));
-      assert.ok(!ours, `zkp accepts ${name} with ${text} as ${changed}`);
-      assert.ok(!theirs, `snarkjs accepts ${name} with ${text} as ${changed}`);
+      const statement = statementWith(replace(changed));
+      assert.ok(!zkpVerifies(...statement), `zkp accepts ${name} with ${text} as ${changed}`);
+      assert.ok(!(await verifies(...statement).catch(() => false)), `snarkjs accepts ${name} with ${text} as ${changed}`);
       count += 1;
     }
   }
@@ -66,15 +67,9 @@ export async function checkFiles({ verificationKey, proof, publicSignals }) {
     });
   }
   await check("a changed digit in any number of the proof is refused by both", () =>
-    checkChangedDigits("the proof", proof, async (changed) => ({
-      ours: zkpVerifies(verificationKey, publicSignals, changed),
-      theirs: await verifies(verificationKey, publicSignals, changed).catch(() => false),
-    })));
+    checkChangedDigits("the proof", proof, (changed) => [verificationKey, publicSignals, changed]));
   await check("a changed digit in any number of the public signals is refused by both", () =>
-    checkChangedDigits("the signals", publicSignals, async (changed) => ({
-      ours: zkpVerifies(verificationKey, changed, proof),
-      theirs: await verifies(verificationKey, changed, proof).catch(() => false),
-    })));
+    checkChangedDigits("the signals", publicSignals, (changed) => [verificationKey, changed, proof]));
 
   await check("a development key of zkp's works in snarkjs groth16 prove, and both verify", async () => {
     const { zkey } = withKey({ r1cs: file("circuit.r1cs"), zkey: file("development.zkey") });

@@ -7,7 +7,7 @@ import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { testdata } from "../harness/files.mjs";
-import { check, file, here, readJson, runChecks, zkp, zkpOk } from "./tools.mjs";
+import { check, file, here, readJson, runChecks, saved, zkp, zkpOk } from "./tools.mjs";
 
 const [r1cs, witness] = [testdata("product.r1cs"), testdata("product.wtns")];
 
@@ -57,8 +57,7 @@ function checkCeremony(isBefore07) {
   for (const first of ["0.zkey", "ours.zkey"]) zkpOk("zkey", "verify", "init", file(first), file("final.ptau"), file("3.zkey"));
   const otherHash = readFileSync(file("0.zkey"));
   otherHash[otherHash.length - 5] ^= 1;
-  writeFileSync(file("other.zkey"), otherHash);
-  assert.match(zkp("zkv", r1cs, file("final.ptau"), file("other.zkey")).stderr, /circuit hash does not match/);
+  assert.match(zkp("zkv", r1cs, file("final.ptau"), saved("other.zkey", otherHash)).stderr, /circuit hash does not match/);
 }
 
 function checkSystem(system, isBefore07, faultsOfContract) {
@@ -104,12 +103,10 @@ function checkOtherCompilers() {
   const prime = unreduced.subarray(28, 60);
   const last = unreduced.subarray(-32);
   last.set([last[0] + prime[0], ...prime.subarray(1)]); // the value is 35
-  writeFileSync(file("pysnark.wtns"), unreduced);
-  const proved = zkp("g16p", testdata("product.zkey"), file("pysnark.wtns"), file("proof.json"), file("public.json"));
+  const proved = zkp("g16p", testdata("product.zkey"), saved("pysnark.wtns", unreduced), file("proof.json"), file("public.json"));
   assert.equal(proved.status, 0, proved.stderr);
   last.copy(unreduced, unreduced.length - 32 * (unreduced.readUInt32LE(60) - 1)); // the first public signal
-  writeFileSync(file("pysnark.wtns"), unreduced);
-  assert.match(zkp("g16p", testdata("product.zkey"), file("pysnark.wtns"), file("proof.json")).stderr, /wire 1 is not below/);
+  assert.match(zkp("g16p", testdata("product.zkey"), saved("pysnark.wtns", unreduced), file("proof.json")).stderr, /wire 1 is not below/);
 
   const key = readFileSync(testdata("verification_key.json"), "utf8");
   writeFileSync(file("0.1.json"), key.replace("vk_alpha_1", "vk_alfa_1").replace('"groth16"', '"groth"'));
@@ -119,11 +116,9 @@ function checkOtherCompilers() {
   const longer = Buffer.concat([readFileSync(witness), Buffer.alloc(32)]);
   longer.writeUInt32LE(longer.readUInt32LE(60) + 1, 60); // the number of values
   longer.writeUInt32LE(longer.readUInt32LE(68) + 32, 68); // the size of their section
-  writeFileSync(file("zokrates.wtns"), longer);
   const labelled = Buffer.from(whole);
   labelled.writeUInt32LE(5, whole.length - (12 + 5 * 8) - 12); // ZoKrates has as many labels as wires
-  writeFileSync(file("zokrates.r1cs"), labelled);
-  const checked = zkp("wtns", "check", file("zokrates.r1cs"), file("zokrates.wtns"));
+  const checked = zkp("wtns", "check", saved("zokrates.r1cs", labelled), saved("zokrates.wtns", longer));
   assert.deepEqual([checked.status, /ZoKrates, remove the private inputs/.test(checked.stderr)], [1, true], checked.stderr);
 }
 

@@ -101,10 +101,9 @@ async function checkStatement(statement, allSettings) {
   });
 }
 
-async function checkPlonk({ power, settings, circuits: chosen }) {
+await runChecks("plonk", async () => {
+  const { power, settings, circuits: chosen } = isLarge ? large : small;
   for (const circuit of chosen) {
     for (const protocol of ["plonk", "fflonk"]) await checkStatement(proven(protocol, circuit, powersOfTau(power)), settings);
   }
-}
-
-await runChecks("plonk", () => checkPlonk(isLarge ? large : small));
+});

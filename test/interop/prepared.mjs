@@ -82,8 +82,7 @@ export async function checkPreparedKeys() {
   });
 
   await check("a wrong witness is refused with a cache, too", () => {
-    writeFileSync(file("wrong.wtns"), brokenWitness(wtns));
-    const result = zkp("groth16", "prove", zkey, file("wrong.wtns"), ...outputs);
+    const result = zkp("groth16", "prove", zkey, saved("wrong.wtns", brokenWitness(wtns)), ...outputs);
     assert.match(result.stderr, /^zkp: the witness of .* does not satisfy the circuit of .*\n$/);
     assert.ok(!existsSync(outputs[0]));
   });
@@ -212,18 +211,15 @@ async function checkReferences({ otherWitness }) {
 
   await check("prepare names the reference that is wrong, and keeps the earlier cache", () => {
     const before = readFileSync(cache);
-    writeFileSync(file("short.json"), '{"items": [1]}');
-    writeFileSync(file("broken.json"), "{");
-    writeFileSync(file("cut.wtns"), readFileSync(witness).subarray(0, 200));
     const asSecond = (path) => ["--wasm", wasm, ...named(witness, path)];
     for (const [options, message, reason, subject] of [
       [named(first), /first\.json: add --wasm/],
-      [asSecond(file("short.json")), /short\.json: .*items/, "wrong_input", "inputs"],
-      [asSecond(file("broken.json")), /broken\.json/, "wrong_input", "inputs"],
+      [asSecond(saved("short.json", '{"items": [1]}')), /short\.json: .*items/, "wrong_input", "inputs"],
+      [asSecond(saved("broken.json", "{")), /broken\.json/, "wrong_input", "inputs"],
       [asSecond(batch("refused.json", 13)), /refused\.json: /, "unsatisfied", "inputs"],
       [asSecond(file("absent.json")), /absent\.json/, "missing_file", "inputs"],
       [asSecond(r1cs), /padded\.r1cs: .*A reference is a file of inputs or a witness/, "wrong_file"],
-      [asSecond(file("cut.wtns")), /cut\.wtns/, "damaged_file", "wtns"],
+      [asSecond(saved("cut.wtns", readFileSync(witness).subarray(0, 200))), /cut\.wtns/, "damaged_file", "wtns"],
       [asSecond(otherWitness), /prepared\.wtns: the witness has \d+ values/, "mismatch", "wtns"],
     ]) {
       const { status, stdout } = zkp("zkey", "prepare", zkey, ...options, "--json");

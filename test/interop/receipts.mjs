@@ -3,7 +3,7 @@
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { createPrivateKey, sign, verify, X509Certificate } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
 import { digestOf } from "../harness/files.mjs";
 import { configureOperators, withOperators } from "./operators.mjs";
@@ -14,8 +14,7 @@ function read(receipt, ca) {
   const [header, payload, signature] = receipt.split(".");
   const { alg, x5c } = JSON.parse(Buffer.from(header, "base64url"));
   const certificate = new X509Certificate(Buffer.from(x5c[0], "base64"));
-  writeFileSync(file("signer.crt"), certificate.toString());
-  const { stdout, stderr } = spawnSync("openssl", ["verify", "-x509_strict", "-CAfile", ca, file("signer.crt")]);
+  const { stdout, stderr } = spawnSync("openssl", ["verify", "-x509_strict", "-CAfile", ca, saved("signer.crt", certificate.toString())]);
   assert.match(`${stdout}`, /: OK\n$/, `${stderr}`);
   assert.equal(certificate.subjectAltName, "URI:zkp://worker/worker-1");
   assert.equal(alg, "EdDSA");
@@ -83,11 +82,10 @@ async function checkPrivately(operators) {
     const data = file("ada");
     const receipt = readFileSync(file("private/receipt_ada.jws"), "utf8");
     const share = Buffer.alloc(32 * (await snarkjs.r1cs.info(file("squares.r1cs"))).nVars);
-    writeFileSync(file("share.bin"), share);
     const lie = { ...read(receipt, `${data}/ca.crt`), share: digestOf(share) };
-    writeFileSync(file("lie.jws"), signLike(receipt, lie, `${data}/receipt.key`));
-    const given = ["receipt", "verify", file("lie.jws"), "--ca", `${data}/ca.crt`, "--zkey", file("squares.zkey")];
-    fails(/the worker worker-1 has signed a wrong answer to this share/, ...given, "--share", file("share.bin"));
+    const signed = saved("lie.jws", signLike(receipt, lie, `${data}/receipt.key`));
+    const given = ["receipt", "verify", signed, "--ca", `${data}/ca.crt`, "--zkey", file("squares.zkey")];
+    fails(/the worker worker-1 has signed a wrong answer to this share/, ...given, "--share", saved("share.bin", share));
     fails(/the receipt is not for this share/, ...given, "--share", file("inputs.json"));
   });
 }

@@ -206,10 +206,8 @@ async function checkSystem(protocol, ptau, extent) {
   if (protocol !== "fflonk") await checkInfinity(two);
 }
 
-async function checkSolidity({ extent }) {
-  for (const protocol of Object.keys(systems)) await checkSystem(protocol, powersOfTau(11), extent);
-}
-
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  await runChecks("solidity", () => checkSolidity({ extent: process.argv.includes("--all") ? all : quick }));
+  await runChecks("solidity", async () => {
+    for (const protocol of Object.keys(systems)) await checkSystem(protocol, powersOfTau(11), process.argv.includes("--all") ? all : quick);
+  });
 }

@@ -1,6 +1,6 @@
 // The option --timing of the commands for files. Work is compared by counts of instructions, and never by times.
 import { strict as assert } from "node:assert";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as snarkjs from "snarkjs";
 import { countInstructions, countOfProcess, spreadInPercent } from "../harness/instructions.mjs";
@@ -17,10 +17,9 @@ const expectSameWork = (percent) => assert.ok(percent < 1.5, `the counts differ 
 function writeBallots(count) {
   const list = (value) => Array.from({ length: count }, (_, i) => value(i));
   const full = { choices: list(() => 2), weights: list(() => 255), tokens: list((i) => String(3n ** BigInt(200 + i) % 2n ** 253n)) };
-  writeFileSync(file("empty.json"), JSON.stringify({ choices: list(() => 0), weights: list(() => 0), tokens: list(() => 0) }));
-  writeFileSync(file("full.json"), JSON.stringify(full));
-  writeFileSync(file("wrong.json"), JSON.stringify({ ...full, weights: list(() => 256) }));
-  return [file("empty.json"), file("full.json")];
+  const empty = { choices: list(() => 0), weights: list(() => 0), tokens: list(() => 0) };
+  saved("wrong.json", { ...full, weights: list(() => 256) });
+  return [saved("empty.json", empty), saved("full.json", full)];
 }
 
 const compile = (name, source, ...options) => compileText(name, source, "--O1", ...options);
@@ -129,10 +128,9 @@ async function checkProgramWith(condition) {
   const count = `function count(x) { var n = 0; while (${condition}) n++; return n; }`;
   const template = "template T() { signal input x; signal output y; y <-- count(x); y * y === y; }";
   const { wasm, zkey } = withKey(compile("loop", `pragma circom 2.0.0; ${count} ${template} component main = T();`));
-  writeFileSync(file("x.json"), '{"x": 0}');
   const warning = /loop\.wasm: the time of the witness program can reveal its inputs.*loop/;
   assert.match(zkp("zkey", "prepare", zkey, "--wasm", wasm, ...uniform).stderr, warning);
-  assert.match(await expectProof("groth16", zkey, "fullprove", file("x.json"), wasm, zkey, ...outputs()), warning);
+  assert.match(await expectProof("groth16", zkey, "fullprove", saved("x.json", { x: 0 }), wasm, zkey, ...outputs()), warning);
   rmSync(zkey);
 }
 
@@ -141,9 +139,9 @@ async function checkCacheOfOtherProgram() {
     `pragma circom 2.0.0; template T() { signal input x; signal h <-- ${hint}; signal output y <== h * x; } component main = T();`;
   const { wasm: withBit, zkey } = withKey(compile("bit", source("x & 1")));
   const { wasm: withByte } = compile("byte", source("x & 255"));
-  writeFileSync(file("x.json"), '{"x": 7}');
+  const inputs = saved("x.json", { x: 7 });
   zkpOk("zkey", "prepare", zkey, "--wasm", withBit, ...uniform);
-  assert.match(await expectProof("groth16", zkey, "fullprove", file("x.json"), withByte, zkey, ...outputs()), /is not used.*\.wasm/);
+  assert.match(await expectProof("groth16", zkey, "fullprove", inputs, withByte, zkey, ...outputs()), /is not used.*\.wasm/);
 }
 
 await runChecks("timing", async () => {

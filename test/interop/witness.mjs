@@ -1,6 +1,6 @@
 // Witnesses and whole proofs of circom's circuits, from their .wasm and inputs.
 import { strict as assert } from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import * as snarkjs from "snarkjs";
 import { sha256 } from "../harness/files.mjs";
 import { circuits, inputsOf } from "./circuits.mjs";
@@ -21,8 +21,7 @@ async function checkWitness(name, wasm, r1cs, { inputs, wrong, says, logs = "" }
     assert.ok(await snarkjs.wtns.check(r1cs, ours));
     const bytes = readFileSync(ours);
     bytes[76 + 32] ^= 1; // wire 1
-    writeFileSync(file("changed.wtns"), bytes);
-    const result = zkp("wtns", "check", r1cs, file("changed.wtns"));
+    const result = zkp("wtns", "check", r1cs, saved("changed.wtns", bytes));
     assert.equal(result.status, 1);
     assert.match(result.stderr, /constraint/);
   });

@@ -163,7 +163,7 @@ export class Project {
     return (copy + this.#atRoot(documented(`${this.manager.add} ./vendor`))).trim().split("\n");
   }
 
-  /** Installs the project in this folder of test/projects from its lock file. */
+  /** Installs the project in this folder, which is relative to test/projects, from its lock file. */
   async install(name) {
     cpSync(join(top, "test/projects", name), this.folder, { recursive: true });
     this.env.npm_config_ignore_scripts = this.env.npm_config_prefer_offline = "true";

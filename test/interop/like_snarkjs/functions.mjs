@@ -180,12 +180,11 @@ async function checkWitnesses(zkp) {
   await same(zkp, "wtns.exportJson", witness);
   const wrong = witness.data.slice();
   wrong[wrong.length - 32] ^= 1;
-  writeFileSync(file("wrong.wtns"), wrong);
   for (const [one, verdict] of [
     [witness, true],
     [testdata("product.wtns"), true],
     [wrong, false],
-    [file("wrong.wtns"), false],
+    [saved("wrong.wtns", wrong), false],
   ]) {
     assert.equal(await same(zkp, "wtns.check", r1cs, one, newLogger()), verdict);
   }
