@@ -1,7 +1,6 @@
 #include <algorithm>
 
 #include "cluster/store/postgres/parts.h"
-#include "cluster/store/postgres/postgres_key_standing.h"
 
 namespace zkp::cluster::store::postgres {
 namespace {
@@ -87,6 +86,24 @@ constexpr PgQuery kDeleteCircuits{
     "SELECT $5, $6::text, $1, $7::text FROM deletion WHERE outcome = 'deleted') "
     "SELECT outcome, unfinished FROM deletion"};
 
+constexpr PgQuery kKeyStanding{
+    "key_standing",
+    "SELECT setup_kind, coalesce((SELECT flaw FROM version_flaws WHERE id = v.id), '') "
+    "FROM versions_with_key($1, $2, $3) v "
+    "UNION SELECT 'revoked', '' FROM revocations_of($1, $2, $3)"};
+constexpr PgQuery kLowerLabel{"lower_label", "SELECT lower_label($1, $2, $3, $4, $5, $6, $7, $8)"};
+constexpr PgQuery kRestoreLabel{"restore_label",
+                                "SELECT restore_label($1, $2, $3, $4, $5, $6, $7)"};
+constexpr PgQuery kUnjudged{"unjudged", "SELECT id FROM unjudged_versions"};
+constexpr PgQuery kMarkJudged{"mark_judged", "DELETE FROM unjudged_versions WHERE id = $1"};
+constexpr PgQuery kSetRevoked{"set_revoked", "SELECT set_revoked($1, $2, $3, $4, $5, $6, $7)"};
+constexpr PgQuery kVersionsWithKey{
+    "versions_with_key",
+    "SELECT id FROM versions_with_key($1, $2, $3) ORDER BY circuit_type COLLATE \"C\", version"};
+constexpr PgQuery kUnfinishedWithKey{"unfinished_with_key",
+                                     "SELECT id::text FROM unfinished_with_key($1, $2, $3, $4) id"};
+constexpr PgQuery kCancelSome{"cancel_some", "SELECT id::text FROM cancel_some($1, $2) id"};
+
 constexpr PgQuery kChargeBuiltIn{"charge_built_in", "SELECT charge_built_in($1, $2, $3, $4)"};
 // The minimum of a range is one index lookup. With EXISTS, the planner would read all pending tasks
 // if most of them had the same circuit.
@@ -131,6 +148,14 @@ base::Result<CircuitId> read_registered(const Rows& rows, const VersionLimits& l
                            rows.unsigned_number(0, 4)));
   }
   return CircuitId::parse(rows.text(0, 1));
+}
+
+Params key_params(const ProjectKey& key) {
+  return Params().text(key.project.value).text(key.digest).text(key.verification_key_json);
+}
+
+Params with_entry(Params params, const AuditEntry& entry) {
+  return params.time(entry.at).text(entry.author.name).text(entry.change);
 }
 
 class PostgresCircuits final : public CircuitStore {
@@ -255,23 +280,46 @@ class PostgresCircuits final : public CircuitStore {
   }
 
   base::Result<KeyStanding> standing_of(const ProjectKey& key) override {
-    return read_standing(database_, key);
+    ZKP_TRY(const auto all,
+            database_.all<KeyStanding>(read_key_standing, kKeyStanding, key_params(key)));
+    return worst_of(all);
   }
   base::Status lower_label(const LabelChange& change) override {
-    return write_lower_label(database_, change);
+    const Params params = key_params(change.key).text(name_of(change.label)).text(change.flaw);
+    ZKP_CHECK(
+        run_separately(database_.lock_pool, kLowerLabel, with_entry(params, change.audit_entry())));
+    return {};
   }
   base::Status restore_label(const LabelRestoration& restoration) override {
-    return write_restored_label(database_, restoration);
+    const Params params = key_params(restoration.key).text(name_of(restoration.label));
+    ZKP_CHECK(run_separately(database_.lock_pool, kRestoreLabel,
+                             with_entry(params, restoration.audit_entry())));
+    return {};
   }
   base::Result<std::vector<CircuitId>> unjudged_versions() override {
-    return read_unjudged(database_);
+    return database_.all<CircuitId>(read_circuit_id, kUnjudged);
   }
-  base::Status mark_judged(const CircuitId& id) override { return write_judged(database_, id); }
+  base::Status mark_judged(const CircuitId& id) override {
+    ZKP_CHECK(database_.pool.write(kMarkJudged, Params().text(id.to_string())));
+    return {};
+  }
   base::Result<std::vector<CircuitId>> set_revoked(const Revocation& revocation) override {
-    return write_revocation(database_, revocation);
+    const Params params = key_params(revocation.key).flag(revocation.is_revoked);
+    const ProjectTurns::Turn turn(database_.turns, revocation.key.project.value);
+    ZKP_CHECK(run_separately(database_.lock_pool, kSetRevoked,
+                             with_entry(params, revocation.audit_entry())));
+    return database_.all<CircuitId>(read_circuit_id, kVersionsWithKey, key_params(revocation.key));
   }
   base::Result<std::size_t> cancel_tasks_with(const ProjectKey& key, base::Time now) override {
-    return cancel_unfinished(database_, key, now);
+    const Params params = key_params(key).count(kCancelledAtOnce);
+    for (std::size_t total = 0;;) {
+      ZKP_TRY(const auto ids, database_.all<TaskId>(read_id, kUnfinishedWithKey, params));
+      if (ids.empty()) return total;
+      ZKP_TRY(const auto cancelled,
+              database_.change_tasks(alone(kCancelSome, Params().ids(ids).time(now)),
+                                     task::Status::cancelled));
+      total += cancelled.size();
+    }
   }
 
   base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
