@@ -342,7 +342,7 @@ TEST_F(PostgresTest, AnyUpdateThatEndsATaskDeletesItsInputs) {
   const auto store = open();
   const Submission wanted = submission();
   ok(store->tasks().submit(wanted, kNoLimit));
-  EXPECT_EQ(number("SELECT count(*) FROM task_inputs WHERE sealed = 'sealed'"), 1);
+  EXPECT_EQ(number("SELECT count(*) FROM task_inputs WHERE sealed LIKE 'sealed %'"), 1);
   run(*outsider_, "UPDATE tasks SET status = 'cancelled', finished_at = now()");
   EXPECT_EQ(number("SELECT count(*) FROM task_inputs"), 0);
   EXPECT_EQ(code_of(store->tasks().sealed_inputs(wanted.id)), ErrorCode::not_found);

@@ -11,6 +11,7 @@
 #include "cluster/store/postgres/postgres_store.h"
 #include "cluster/store/postgres/test_server.h"
 #include "cluster/store/testing/test_claims.h"
+#include "cluster/store/testing/test_fixture.h"
 
 namespace zkp::cluster::store::postgres {
 
@@ -48,22 +49,8 @@ inline TestServer& server() { return kEnvironment->server(); }
 inline PostgresOptions new_database() { return server().options(server().make_database()); }
 
 // Creates a database for each test, opens stores that share it, and runs SQL on it.
-class PostgresTest : public testing::Test {
+class PostgresTest : public DriverTest {
  protected:
-  static constexpr std::size_t kNoLimit = 1'000'000;
-
-  template <class T>
-  static T ok(base::Result<T> result) {
-    EXPECT_TRUE(result.ok()) << result.error().message;
-    return std::move(result).value();
-  }
-  static void ok(base::Status status) { EXPECT_TRUE(status.ok()) << status.error().message; }
-  template <class T>
-  static base::ErrorCode code_of(const base::Result<T>& result) {
-    EXPECT_FALSE(result.ok());
-    return result.ok() ? base::ErrorCode::internal : result.error().code;
-  }
-
   [[nodiscard]] std::unique_ptr<Store> open() const { return ok(open_postgres_store(options_)); }
   // Opens a connection with a longer timeout than a store's.
   [[nodiscard]] std::unique_ptr<PgConnection> connect() const {
@@ -99,16 +86,6 @@ class PostgresTest : public testing::Test {
                "wait_event_type = 'Lock'") > 0;
   }
 
-  Submission submission(const std::string& circuit = "test/1") {
-    now_ += std::chrono::milliseconds(1);
-    Submission submission;
-    submission.id = TaskId::make(now_, random_);
-    submission.project = statement::kDefaultProject;
-    submission.statement.circuit = CircuitId::parse(circuit).value();
-    submission.sealed_inputs = base::to_bytes("sealed");
-    submission.now = now_;
-    return submission;
-  }
   static Circuit circuit(const std::string& id = "test/1") {
     Circuit circuit;
     circuit.id = CircuitId::parse(id).value();
@@ -124,8 +101,6 @@ class PostgresTest : public testing::Test {
     return wanted.id;
   }
 
-  base::SeededRandom random_{1};
-  base::Time now_ = base::from_unix_ms(1'800'000'000'000);
   PostgresOptions options_ = new_database();
   // `outsider_` changes rows and takes locks, `watcher_` reads.
   std::unique_ptr<PgConnection> outsider_ = connect(), watcher_ = connect();

@@ -27,30 +27,15 @@ INSTANTIATE_TEST_SUITE_P(Files, ArtifactConformance,
                                return open_file_artifacts(folder).value();
                              }}));
 
-class SqliteTest : public testing::Test {
+class SqliteTest : public DriverTest {
  protected:
   [[nodiscard]] std::filesystem::path file() const { return folder_ / "zkp.db"; }
   [[nodiscard]] std::unique_ptr<Store> open() const { return open_sqlite_store(folder_).value(); }
-  [[nodiscard]] base::ErrorCode open_error() const {
-    const auto store = open_sqlite_store(folder_);
-    EXPECT_FALSE(store.ok());
-    return store.ok() ? base::ErrorCode::internal : store.error().code;
-  }
-  Submission submission() {
-    now_ += std::chrono::milliseconds(1);
-    Submission submission;
-    submission.id = TaskId::make(now_, random_);
-    submission.statement.circuit = "test/1";
-    submission.now = now_;
-    return submission;
-  }
   // Opens a separate connection to the database file, as SQLite's command-line tool would.
   [[nodiscard]] std::unique_ptr<sqlite::DbConnection> outsider() const {
     return sqlite::DbConnection::open(file(), sqlite::DbConnection::Mode::write).value();
   }
 
-  base::SeededRandom random_{1};
-  base::Time now_ = base::from_unix_ms(1'800'000'000'000);
   const base::TemporaryFolder temporary_;
   const std::filesystem::path folder_ = temporary_.path();
 };
@@ -166,7 +151,7 @@ TEST_F(SqliteTest, FailedMigrationsAreRolledBack) {
 
 TEST_F(SqliteTest, DamagedBytesAreDataLoss) {
   std::ofstream(file()) << std::string(8192, 'x');
-  EXPECT_EQ(open_error(), base::ErrorCode::data_loss);
+  EXPECT_EQ(code_of(open_sqlite_store(folder_)), base::ErrorCode::data_loss);
 }
 
 TEST_F(SqliteTest, DamagedPagesAreDataLoss) {
@@ -195,7 +180,7 @@ TEST_F(SqliteTest, FailsIfItCannotCreateTheFolder) {
   EXPECT_FALSE(open_sqlite_store(folder_ / "taken").ok());
   EXPECT_FALSE(open_file_artifacts(folder_ / "taken").ok());
   std::filesystem::create_directory(file());
-  EXPECT_EQ(open_error(), base::ErrorCode::unavailable);
+  EXPECT_EQ(code_of(open_sqlite_store(folder_)), base::ErrorCode::unavailable);
 }
 
 TEST_F(SqliteTest, ContinuesAfterAFullDisk) {

@@ -13,6 +13,7 @@
 #include "base/os/test_files.h"
 #include "cluster/store/store.h"
 #include "cluster/store/testing/test_claims.h"
+#include "cluster/store/testing/test_fixture.h"
 
 // The fixture of the conformance tests: a new store, and functions for common steps.
 namespace zkp::cluster::store {
@@ -30,40 +31,15 @@ struct Driver {
   friend void PrintTo(const Driver& driver, std::ostream* out) { *out << driver.name; }
 };
 
-class StoreConformance : public testing::TestWithParam<Driver> {
+class StoreConformance : public DriverTest, public testing::WithParamInterface<Driver> {
  protected:
   static constexpr Term kTerm{7};
-  static constexpr std::size_t kNoLimit = 1'000'000;
 
   StoreConformance() {
     store_ = GetParam().open(folder_.path());
     EXPECT_TRUE(store_->take_leadership(kTerm).ok());
   }
 
-  template <class T>
-  static T ok(base::Result<T> result) {
-    EXPECT_TRUE(result.ok()) << result.error().message;
-    return std::move(result).value();
-  }
-  static void ok(base::Status status) { EXPECT_TRUE(status.ok()) << status.error().message; }
-  template <class T>
-  static base::ErrorCode code_of(const base::Result<T>& result) {
-    EXPECT_FALSE(result.ok());
-    return result.ok() ? base::ErrorCode::internal : result.error().code;
-  }
-
-  // Returns a new task's request without submitting it, and advances now_ by one millisecond.
-  Submission submission(const std::string& circuit = "test/1") {
-    now_ += std::chrono::milliseconds(1);
-    Submission submission;
-    submission.id = TaskId::make(now_, random_);
-    submission.project = statement::kDefaultProject;
-    submission.statement.circuit = CircuitId::parse(circuit).value();
-    submission.sealed_inputs = base::to_bytes("sealed " + submission.id.to_string());
-    submission.expected.json = "[\"" + submission.id.to_string() + "\"]";
-    submission.now = now_;
-    return submission;
-  }
   TaskId submit(const Submission& submission) {
     return ok(store_->tasks().submit(submission, kNoLimit)).task.id;
   }
@@ -174,8 +150,6 @@ class StoreConformance : public testing::TestWithParam<Driver> {
   inline static const task::JsonProof kProof{R"({"pi_a":["1"]})", R"(["1","2"])", "e30.e30.c2ln"};
   inline static const task::Failure kFailure{task::FailureCode::unsatisfied, "constraint 3"};
 
-  base::SeededRandom random_{1};
-  base::Time now_ = base::from_unix_ms(1'800'000'000'000);
   const base::TemporaryFolder folder_;
   std::unique_ptr<Store> store_;
 };
