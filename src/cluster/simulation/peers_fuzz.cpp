@@ -55,8 +55,8 @@ class Network {
       submission.now = time_.now();
       ZKP_ASSERT(store_->tasks().submit(submission, 10).ok());
     }
-    upload(kSquareConstraints);
-    upload(kSquareKey);
+    store_file(*artifacts_, kSquareConstraints);
+    store_file(*artifacts_, kSquareKey);
     schedule_.run_for(2s);  // The coordinator becomes the leader meanwhile.
   }
 
@@ -85,11 +85,6 @@ class Network {
   }
 
  private:
-  void upload(const base::Bytes& file) {
-    auto upload = artifacts_->begin().value();
-    ZKP_ASSERT(upload->append(file).ok() && upload->finish().ok());
-  }
-
   void send(std::shared_ptr<Connected>& worker, base::ByteView message) {
     auto event = parse<v1::WorkerEvent>(message);
     if (!event) return;

@@ -14,6 +14,7 @@
 #include "cluster/rpc/statement_message.h"
 #include "cluster/simulation/link.h"
 #include "cluster/simulation/squares.h"
+#include "cluster/store/memory/memory_artifacts.h"
 #include "cluster/worker/machine/state_machine.h"
 #include "cluster/worker/messages.h"
 
@@ -275,14 +276,10 @@ class SimulatedWorker {
   void carry_out(machine::StartSetup& e) {
     later(schedule_.draw(100ms, 2s), [this, e]() mutable {
       if (sickness_ == Sickness::hung_slot) return carry_out(e);
-      feed(machine::SetupEnded{
-          e.circuit, machine::KeyDigests{publish(kSquareConstraints), publish(kSquareKey)}});
+      feed(machine::SetupEnded{e.circuit,
+                               machine::KeyDigests{store_file(world_.artifacts, kSquareConstraints),
+                                                   store_file(world_.artifacts, kSquareKey)}});
     });
-  }
-  [[nodiscard]] std::string publish(const base::Bytes& file) const {
-    const auto upload = world_.artifacts.begin().value();
-    (void)upload->append(file);
-    return upload->finish().value();
   }
   void carry_out(machine::StopSetup& /*e*/) {}
   // The disk carries out its effects in order.

@@ -15,19 +15,13 @@ namespace {
 
 using proofs::FileKind;
 
-std::string put(store::ArtifactStore& artifacts, base::ByteView file) {
-  auto upload = std::move(artifacts.begin()).value();
-  EXPECT_TRUE(upload->append(file).ok());
-  return std::move(upload->finish()).value();
-}
-
 class CircuitCacheTest : public testing::Test {
  protected:
   void SetUp() override {
     for (const std::uint32_t size : {1U, 2U, 3U}) {
       const auto made = test_prover().make_key({"test", {size}}, test_prover().new_job());
       ASSERT_TRUE(made.ok());
-      digests.push_back(put(*artifacts, made->key));
+      digests.push_back(store_file(*artifacts, made->key));
     }
   }
   std::unique_ptr<CircuitCache> open(std::uint64_t max_memory, std::uint64_t max_disk) {

@@ -1,6 +1,7 @@
 #include "cluster/store/memory/memory_artifacts.h"
 
 #include <algorithm>
+#include <atomic>
 #include <map>
 #include <mutex>
 
@@ -13,7 +14,12 @@ namespace {
 
 class MemoryArtifacts final : public ArtifactStore {
  public:
+  explicit MemoryArtifacts(int failing_uploads) : failing_uploads_(failing_uploads) {}
+
   base::Result<std::unique_ptr<Upload>> begin() override {
+    if (failing_uploads_-- > 0) {
+      return base::Error{base::ErrorCode::unavailable, "the database is unreachable"};
+    }
     return std::unique_ptr<Upload>(std::make_unique<MemoryUpload>(*this));
   }
 
@@ -122,6 +128,7 @@ class MemoryArtifacts final : public ArtifactStore {
     return {base::ErrorCode::not_found, fmt::format("there is no artifact {}", digest)};
   }
 
+  std::atomic<int> failing_uploads_;
   std::mutex mutex_;
   std::map<std::string, File> files_;
   std::map<task::TaskId, std::map<std::size_t, std::shared_ptr<const base::Bytes>>> parts_;
@@ -129,8 +136,14 @@ class MemoryArtifacts final : public ArtifactStore {
 
 }  // namespace
 
-std::unique_ptr<ArtifactStore> make_memory_artifacts() {
-  return std::make_unique<MemoryArtifacts>();
+std::unique_ptr<ArtifactStore> make_memory_artifacts(int failing_uploads) {
+  return std::make_unique<MemoryArtifacts>(failing_uploads);
+}
+
+std::string store_file(ArtifactStore& artifacts, base::ByteView file) {
+  const auto upload = artifacts.begin().value();
+  ZKP_ASSERT(upload->append(file).ok());
+  return upload->finish().value();
 }
 
 }  // namespace zkp::cluster::store
