@@ -97,14 +97,16 @@ CoordinatorTest::CoordinatorTest()
       {.not_sent = 0.02, .answer_lost = 0.05, .delayed = 0.02, .spared = {"claim"}}, 1));
 }
 
+std::unique_ptr<Coordinator> CoordinatorTest::start_on(store::Store& store,
+                                                       consensus::Consensus& consensus,
+                                                       const CoordinatorOptions& options) {
+  return ok(Coordinator::start(options, {store, *artifacts_, consensus, checker_, random_}));
+}
+
 std::unique_ptr<Coordinator> CoordinatorTest::lead(std::uint64_t term, CoordinatorOptions options) {
   auto& consensus = consensus_.emplace_back(consensus::Solo::Options{
       .node_id = "coordinator-1", .address = "127.0.0.1:9090", .term = term});
-  auto coordinator = ok(Coordinator::start(options, {.store = connection_,
-                                                     .artifacts = *artifacts_,
-                                                     .consensus = consensus,
-                                                     .checker = checker_,
-                                                     .random = random_}));
+  auto coordinator = start_on(connection_, consensus, options);
   wait_until_leading(*coordinator);
   return coordinator;
 }
@@ -112,12 +114,6 @@ std::unique_ptr<Coordinator> CoordinatorTest::lead(std::uint64_t term, Coordinat
 // The first poll of the store is part of taking over.
 void CoordinatorTest::wait_until_leading(Coordinator& coordinator) {
   ASSERT_TRUE(base::eventually([&] { return coordinator.cluster().scheduler.poll_cycles > 0; }));
-}
-
-std::string CoordinatorTest::upload(const base::Bytes& file) {
-  auto taken = ok(artifacts_->begin());
-  EXPECT_TRUE(taken->append(file).ok());
-  return ok(taken->finish());
 }
 
 void CoordinatorTest::publish_key() {

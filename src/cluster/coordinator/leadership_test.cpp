@@ -4,6 +4,7 @@
 
 #include "cluster/coordinator/test_cluster.h"
 #include "cluster/coordinator/test_consensus.h"
+#include "cluster/rpc/test_peers.h"
 
 // Tests changes of the leader: where workers connect, and which of their records survive.
 namespace zkp::cluster::coordinator {
@@ -15,13 +16,7 @@ using std::chrono::milliseconds;
 class LeadershipTest : public CoordinatorTest {
  protected:
   std::unique_ptr<Coordinator> start(CoordinatorOptions options = {}) {
-    auto coordinator = Coordinator::start(options, {.store = connection_,
-                                                    .artifacts = *artifacts_,
-                                                    .consensus = consensus_,
-                                                    .checker = checker_,
-                                                    .random = random_});
-    EXPECT_TRUE(coordinator.ok());
-    return std::move(coordinator).value();
+    return start_on(connection_, consensus_, options);
   }
   static WorkerPtr connect_worker(Coordinator& coordinator, const std::string& worker) {
     return send_hello(coordinator, hello(worker));
@@ -47,14 +42,15 @@ class LeadershipTest : public CoordinatorTest {
 };
 
 // A fake second coordinator, which only describes its state.
-class TestPeer final : rpc::AdministrationHandler, rpc::SessionHandler {
+class TestPeer final : rpc::FakeAdministration {
  public:
-  explicit TestPeer(std::string id)
-      : id_(std::move(id)),
-        artifacts_(store::make_memory_artifacts()),
-        server_(
-            rpc::CoordinatorServer::start({.listen = "127.0.0.1:0"}, {*this, *this, *artifacts_})
-                .value()) {}
+  explicit TestPeer(std::string id) : id_(std::move(id)) {
+    description.set_coordinator_id(id_);
+    description.set_role("follower");
+    server_ =
+        rpc::CoordinatorServer::start({.listen = "127.0.0.1:0"}, {sessions_, *this, *artifacts_})
+            .value();
+  }
 
   [[nodiscard]] consensus::Member member() const {
     return {
@@ -62,7 +58,7 @@ class TestPeer final : rpc::AdministrationHandler, rpc::SessionHandler {
   }
   void set_problem(const std::string& problem) {
     const std::lock_guard lock(mutex_);
-    problem_ = problem;
+    description.set_problem(problem);
   }
   void wait_until_asked(int times) {
     std::unique_lock lock(mutex_);
@@ -75,26 +71,15 @@ class TestPeer final : rpc::AdministrationHandler, rpc::SessionHandler {
     const std::lock_guard lock(mutex_);
     ++asked_;
     changed_.notify_all();
-    v1::ClusterDescription description;
-    description.set_coordinator_id(id_);
-    description.set_role("follower");
-    description.set_problem(problem_);
     return description;
   }
-  void add_coordinator(const v1::CoordinatorAddress&, Done) override {}
-  void remove_coordinator(const std::string&, Done) override {}
-  void transfer_leadership(const std::string&, Done) override {}
-  void drain_worker(const std::string&, Done) override {}
-  void release_worker(const std::string&, Done) override {}
-  void on_event(const std::shared_ptr<rpc::Session>&, v1::WorkerEvent) override {}
-  void on_closed(const std::shared_ptr<rpc::Session>&) override {}
 
   const std::string id_;
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::string problem_;
   int asked_ = 0;
-  std::unique_ptr<store::ArtifactStore> artifacts_;
+  rpc::Leader sessions_;
+  const std::unique_ptr<store::ArtifactStore> artifacts_ = store::make_memory_artifacts();
   std::unique_ptr<rpc::CoordinatorServer> server_;
 };
 
@@ -256,12 +241,7 @@ TEST_F(LeadershipTest, AQuarantineIsAgreedOnAndTheNextLeaderKeepsIt) {
 
   TestConsensus other("coordinator-2");
   other.agree("liar", consensus_.agreement()->workers.at("liar"));
-  const auto next = Coordinator::start({}, {.store = *store_,
-                                            .artifacts = *artifacts_,
-                                            .consensus = other,
-                                            .checker = checker_,
-                                            .random = random_})
-                        .value();
+  const auto next = start_on(*store_, other);
   other.lead(2);
   const WorkerPtr again = connect_worker(*next, "liar"), honest = connect_worker(*next, "honest");
   again->next(v1::Instruction::kWelcome);

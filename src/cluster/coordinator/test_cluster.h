@@ -55,13 +55,15 @@ class CoordinatorTest : public testing::Test {
 
   CoordinatorTest();
 
+  std::unique_ptr<Coordinator> start_on(store::Store& store, consensus::Consensus& consensus,
+                                        const CoordinatorOptions& options = {});
   // Starts a coordinator, and waits until it is the leader in this term.
   std::unique_ptr<Coordinator> lead(std::uint64_t term = 1, CoordinatorOptions options = {});
   static void wait_until_leading(Coordinator& coordinator);
 
   // Stores the key of test/1, as if a leader had published it.
   void publish_key();
-  std::string upload(const base::Bytes& file);
+  std::string upload(const base::Bytes& file) { return store_file(*artifacts_, file); }
   task::TaskId submit(const std::string& number = "7");
   // Submits a task without inputs, whose proof must have the public signals `expected_json`.
   task::TaskId submit(const statement::Statement& statement, const char* expected_json);

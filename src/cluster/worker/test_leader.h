@@ -1,12 +1,13 @@
 #pragma once
 
-#include <chrono>
+#include <algorithm>
 #include <condition_variable>
 #include <memory>
 #include <mutex>
-#include <optional>
 #include <string>
 #include <vector>
+
+#include <gtest/gtest.h>
 
 #include "base/os/system_random.h"
 #include "base/os/test_files.h"
@@ -14,7 +15,6 @@
 #include "cluster/input_seal/test_keys.h"
 #include "cluster/proofs/proving/circom_prover.h"
 #include "cluster/protocol_version/protocol_version.h"
-#include "cluster/rpc/administration.h"
 #include "cluster/rpc/coordinator_server.h"
 
 namespace zkp::cluster::worker {
@@ -62,21 +62,8 @@ inline v1::Instruction assignment(const v1::AttemptRef& ref, const std::string& 
   return instruction;
 }
 
-// Ignores all requests of operators.
-class NoAdministration final : public rpc::AdministrationHandler {
- public:
-  v1::ClusterDescription describe() override { return {}; }
-  void add_coordinator(const v1::CoordinatorAddress& /*coordinator*/, Done done) override {
-    done({});
-  }
-  void remove_coordinator(const std::string& /*id*/, Done done) override { done({}); }
-  void transfer_leadership(const std::string& /*id*/, Done done) override { done({}); }
-  void drain_worker(const std::string& /*id*/, Done done) override { done({}); }
-  void release_worker(const std::string& /*id*/, Done done) override { done({}); }
-};
-
 // A fake leader for one worker. It welcomes the worker, and records its events.
-class TestLeader : public rpc::SessionHandler {
+class TestLeader final : public rpc::SessionHandler {
  public:
   void on_event(const std::shared_ptr<rpc::Session>& session, v1::WorkerEvent event) override {
     const std::lock_guard lock(mutex_);
@@ -93,20 +80,20 @@ class TestLeader : public rpc::SessionHandler {
   }
   void on_closed(const std::shared_ptr<rpc::Session>& /*session*/) override {}
 
-  // Waits for an event that `wanted` accepts, beginning with event number `from`. Returns nothing
-  // if none comes within `timeout`.
+  // Waits for an event that `wanted` accepts, beginning with event number `from`. Fails the test if
+  // none comes.
   template <class Wanted>
-  std::optional<v1::WorkerEvent> find(const Wanted& wanted, std::size_t from = 0,
-                                      std::chrono::seconds timeout = base::kTestTimeout) {
+  v1::WorkerEvent wait_for(const Wanted& wanted, std::size_t from = 0) {
     std::unique_lock lock(mutex_);
-    std::optional<v1::WorkerEvent> found;
-    changed_.wait_for(lock, timeout, [&] {
-      for (std::size_t i = from; i < events_.size() && !found; ++i) {
-        if (wanted(events_[i])) found = events_[i];
-      }
-      return found.has_value();
-    });
-    return found;
+    const bool came = changed_.wait_for(lock, base::kTestTimeout,
+                                        [&] { return find(wanted, from) != events_.end(); });
+    EXPECT_TRUE(came) << "the event did not come";
+    return came ? *find(wanted, from) : v1::WorkerEvent();
+  }
+  template <class Wanted>
+  bool has(const Wanted& wanted, std::size_t from) {
+    const std::lock_guard lock(mutex_);
+    return find(wanted, from) != events_.end();
   }
   std::size_t event_count() {
     const std::lock_guard lock(mutex_);
@@ -128,6 +115,11 @@ class TestLeader : public rpc::SessionHandler {
   }
 
  private:
+  template <class Wanted>
+  auto find(const Wanted& wanted, std::size_t from) const {
+    return std::find_if(events_.begin() + static_cast<std::ptrdiff_t>(from), events_.end(), wanted);
+  }
+
   std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<v1::WorkerEvent> events_;

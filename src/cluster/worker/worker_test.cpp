@@ -13,6 +13,7 @@
 #include "base/os/system_random.h"
 #include "cluster/catalogue/catalogue.h"
 #include "cluster/rpc/coordinator_server.h"
+#include "cluster/rpc/test_peers.h"
 #include "cluster/store/memory/memory_artifacts.h"
 #include "cluster/worker/failure.h"
 #include "cluster/worker/test_leader.h"
@@ -32,51 +33,6 @@ namespace groth16 = prover::systems::groth16;
 // Tests a complete worker against a fake leader, over gRPC's in-process channel.
 
 using namespace std::chrono_literals;
-
-// An artifact store whose first uploads fail, as if the database were unreachable.
-class UnreachableArtifacts final : public store::ArtifactStore {
- public:
-  UnreachableArtifacts(store::ArtifactStore& files, int failures)
-      : files_(files), failures_(failures) {}
-  base::Result<std::unique_ptr<Upload>> begin() override {
-    if (failures_-- > 0) {
-      return base::Error{base::ErrorCode::unavailable, "the database is unreachable"};
-    }
-    return files_.begin();
-  }
-  base::Status touch(const std::string& digest) override { return files_.touch(digest); }
-  base::Result<std::size_t> remove_unused(const std::set<std::string>& used,
-                                          base::Time before) override {
-    return files_.remove_unused(used, before);
-  }
-  base::Status remove(const std::string& digest, base::Time before) override {
-    return files_.remove(digest, before);
-  }
-  base::Status put_part(const task::TaskId& upload, std::size_t number,
-                        base::ByteView bytes) override {
-    return files_.put_part(upload, number, bytes);
-  }
-  base::Result<std::set<std::size_t>> parts_of(const task::TaskId& upload) override {
-    return files_.parts_of(upload);
-  }
-  base::Result<std::set<task::TaskId>> uploads_with_parts() override {
-    return files_.uploads_with_parts();
-  }
-  base::Status remove_parts(const task::TaskId& upload) override {
-    return files_.remove_parts(upload);
-  }
-  base::Result<std::uint64_t> size_bytes(const std::string& digest) override {
-    return files_.size_bytes(digest);
-  }
-  base::Result<base::Bytes> read(const std::string& digest, std::uint64_t offset,
-                                 std::size_t max) override {
-    return files_.read(digest, offset, max);
-  }
-
- private:
-  store::ArtifactStore& files_;
-  std::atomic<int> failures_;
-};
 
 // A disk on which fsync() blocks until release().
 class StuckDisk {
@@ -111,21 +67,6 @@ class StuckDisk {
   static inline std::atomic<bool> is_stuck_ = false, is_used_ = false;
 };
 
-// A TestLeader that fails the test if an expected event does not come.
-class Leader final : public TestLeader {
- public:
-  template <class Wanted>
-  v1::WorkerEvent wait_for(const Wanted& wanted, std::size_t from = 0) {
-    const auto found = find(wanted, from);
-    EXPECT_TRUE(found.has_value()) << "the event did not come";
-    return found.value_or(v1::WorkerEvent());
-  }
-  template <class Wanted>
-  bool has(const Wanted& wanted, std::size_t from) {
-    return find(wanted, from, {}).has_value();
-  }
-};
-
 bool is_succeeded(const v1::WorkerEvent& event) { return event.has_succeeded(); }
 bool is_failed(const v1::WorkerEvent& event) { return event.has_failed(); }
 bool is_hello(const v1::WorkerEvent& event) { return event.has_hello(); }
@@ -136,15 +77,15 @@ bool is_idle(const v1::WorkerEvent& event) {
 class WorkerTest : public testing::Test {
  protected:
   void SetUp() override {
-    start_server(*artifacts);
+    start_server();
     start_worker();
     leader.wait_for(is_hello);
   }
 
-  void start_server(store::ArtifactStore& files) {
+  void start_server() {
     server_ = std::move(rpc::CoordinatorServer::start({}, {.sessions = leader,
                                                            .administration = administration,
-                                                           .artifacts = files}))
+                                                           .artifacts = *artifacts}))
                   .value();
   }
 
@@ -232,8 +173,8 @@ class WorkerTest : public testing::Test {
   std::unique_ptr<ReceiptSigner> receipts =
       std::move(ReceiptSigner::open(certificates, "worker-1")).value();
   base::SystemRandom random;
-  Leader leader;
-  NoAdministration administration;
+  TestLeader leader;
+  rpc::FakeAdministration administration;
   std::unique_ptr<store::ArtifactStore> artifacts = store::make_memory_artifacts();
   std::unique_ptr<rpc::CoordinatorServer> server_;
   unsigned prepare_after_proofs = 0;
@@ -405,13 +346,12 @@ TEST_F(WorkerTest, WorksWithoutAKeyForReceipts) {
 
 TEST_F(WorkerTest, PublishesAKeyOnceTheDatabaseIsReachable) {
   worker.reset();
-  UnreachableArtifacts unreachable(*artifacts, 3);
-  start_server(unreachable);
+  server_.reset();
+  artifacts = store::make_memory_artifacts(/*failing_uploads=*/3);
+  start_server();
   restart_worker();
   const v1::SetupSucceeded key = make_key("test/1");
   EXPECT_TRUE(artifacts->size_bytes(key.zkey_digest()).ok());
-  worker.reset();
-  server_.reset();
 }
 
 TEST_F(WorkerTest, DistinguishesFalseStatementsFromInvalidInputs) {
@@ -439,11 +379,9 @@ TEST_F(WorkerTest, DecryptsNoInputsForASecondKeyOfACircuit) {
   leader.wait_for(is_succeeded);
 
   const auto other = test_prover().make_key({"test", {1}}, test_prover().new_job()).value();
-  const auto upload = artifacts->begin().value();
-  ASSERT_TRUE(upload->append(other.key).ok());
   std::size_t from = leader.event_count();
   restart_worker();
-  assign(2, "test/1", upload->finish().value(), inputs);
+  assign(2, "test/1", store_file(*artifacts, other.key), inputs);
   const v1::Failed failed = leader.wait_for(is_failed, from).failed();
   EXPECT_EQ(failed.code(), "declined");
   EXPECT_NE(failed.message().find("but had " + key.zkey_digest()), std::string::npos)
