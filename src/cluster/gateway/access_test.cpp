@@ -8,7 +8,6 @@
 #include "cluster/gateway/requests/limiters.h"
 #include "cluster/gateway/requests/operations.h"
 #include "cluster/gateway/test_gateway.h"
-#include "cluster/store/testing/faulty_store.h"
 #include "cluster/store/upload_store.h"
 
 namespace zkp::cluster::gateway {
@@ -527,12 +526,10 @@ TEST_F(AccessTest, WithoutApiKeysPagesOfOtherWebsitesNeedAToken) {
 // While the database does not answer, the gateway cannot know whether a key has been revoked.
 TEST_F(AccessTest, KeysStopWorkingIfTheDatabaseDoesNotAnswer) {
   const std::string key = issue("shop", Role::read);
-  const auto store = std::exchange(store_, std::make_unique<store::FaultyStore>(*store_));
-  auto& faulty = static_cast<store::FaultyStore&>(*store_);
   options_.access.trust_keys = 2s;
-  start();
+  start_on(faulty_);
   EXPECT_EQ(send(key, "GET", "/api/v1/circuits").status, 200U);
-  faulty.set([](std::string_view call) {
+  faulty_.set([](std::string_view call) {
     using Fault = store::FaultyStore::Fault;
     return call == "api_keys" ? Fault::not_sent : Fault::none;
   });
@@ -540,9 +537,8 @@ TEST_F(AccessTest, KeysStopWorkingIfTheDatabaseDoesNotAnswer) {
   ASSERT_TRUE(base::eventually(
       [&] { return (reply = send(key, "GET", "/api/v1/circuits")).status != 200; }));
   EXPECT_EQ(reply.status, 503U);
-  faulty.heal();
+  faulty_.heal();
   ASSERT_TRUE(base::eventually([&] { return send(key, "GET", "/api/v1/circuits").status == 200; }));
-  gateway_.reset();  // The gateway must stop before the stores are destroyed.
 }
 
 TEST_F(AccessTest, ATokenEndsAndCannotBeForged) {

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "cluster/gateway/test_gateway.h"
-#include "cluster/store/testing/faulty_store.h"
 
 namespace zkp::cluster::gateway::accounts_test {
 namespace {
@@ -20,8 +19,6 @@ json sum_of(int a, int b) { return {{"circuit_type", "addition"}, {"private_inpu
 
 class AccountsTest : public GatewayTest {
  protected:
-  ~AccountsTest() override { gateway_.reset(); }
-
   io::http::TestReply send_all(const json& tasks, const std::string& key = "") {
     io::http::TestClient::Headers headers;
     if (!key.empty()) headers.emplace_back("Idempotency-Key", key);
@@ -40,27 +37,13 @@ class AccountsTest : public GatewayTest {
   }
   std::size_t pending() { return store_->tasks().counts().value().pending; }
 
-  void start_with(FaultyStore::Rule rule) {
-    gateway_.reset();
-    real_ = std::move(store_);
-    auto faulty = std::make_unique<FaultyStore>(*real_);
-    faulty->set(std::move(rule));
-    store_ = std::move(faulty);
-    start();
-  }
-
-  std::string store_file(const std::string& content) {
-    const auto upload = artifacts_->begin().value();
-    EXPECT_TRUE(upload->append(base::as_bytes(content)).ok());
-    return upload->finish().value();
-  }
   // Registers the next version of a circuit with one input, x. Its program has 4 bytes.
   store::Circuit add(const std::string& name, const std::string& key,
                      const std::string& project = "default") {
     store::Circuit circuit = proved_addition().circuit;
     circuit.circuit_digest = "";
-    circuit.program_digest = store_file("wasm");
-    circuit.key_digest = store_file(key);
+    circuit.program_digest = store_file(*artifacts_, base::as_bytes("wasm"));
+    circuit.key_digest = store_file(*artifacts_, base::as_bytes(key));
     // The hash is the FNV-1a of "x".
     circuit.inputs = {{.name_hash = 0xaf63f54c86021707, .value_count = 1}};
     circuit.created_at = clock_.now();
@@ -79,7 +62,6 @@ class AccountsTest : public GatewayTest {
   }
 
   static constexpr const char* kVote = R"({"circuit_type": "vote", "inputs": {"x": 1}})";
-  std::unique_ptr<store::Store> real_;
 };
 
 TEST_F(AccountsTest, EachTaskOfABatchHasItsOwnResult) {
@@ -144,11 +126,12 @@ TEST_F(AccountsTest, ABatchFindsEachCircuitOnceAndCanBeRepeatedAfterALostAnswer)
   add("vote", "key");
   std::vector<std::string> calls;
   std::mutex mutex;
-  start_with([&](std::string_view call) {
+  faulty_.set([&](std::string_view call) {
     const std::lock_guard lock(mutex);
     calls.emplace_back(call);
     return call == "submit_all" ? FaultyStore::Fault::answer_lost : FaultyStore::Fault::none;
   });
+  start_on(faulty_);
   calls.clear();
   const std::vector<json> tasks(20, json::parse(kVote));
   EXPECT_EQ(send_all(tasks, "k").status, 503U);
@@ -157,7 +140,7 @@ TEST_F(AccountsTest, ABatchFindsEachCircuitOnceAndCanBeRepeatedAfterALostAnswer)
   std::erase(calls, "now");  // The gateway reads the database's clock every few seconds.
   EXPECT_THAT(calls, ElementsAre("admission_state", "current_circuit", "submit_all",
                                  "admission_state", "current_circuit"));
-  EXPECT_EQ(real_->tasks().counts()->pending, 20U);
+  EXPECT_EQ(store_->tasks().counts()->pending, 20U);
 }
 
 TEST_F(AccountsTest, ABatchReservesMemoryForItsTasks) {

@@ -95,10 +95,10 @@ TEST_F(ClusterTest, ComparesItsClockWithTheNetworkAndTheDatabase) {
   clock_.advance(base::SystemClock().now() - clock_.now());
   EXPECT_THAT(problems(), Not(Contains(HasSubstr("clock_differs"))));
   clock_.advance(std::chrono::hours(1));
-  gateway_.reset();
-  store_ = store::make_memory_store({.clock = &clock_});
-  start();
+  const auto store = store::make_memory_store({.clock = &clock_});
+  start_on(*store);
   EXPECT_THAT(problems(), Contains(HasSubstr("clock_differs: The clock of the database")));
+  gateway_.reset();  // The gateway must stop before its store is destroyed.
 }
 
 }  // namespace

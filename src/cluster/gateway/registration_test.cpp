@@ -1,7 +1,6 @@
 #include "base/os/test_files.h"
 #include "cluster/gateway/test_circuit_files.h"
 #include "cluster/gateway/test_gateway.h"
-#include "cluster/store/testing/faulty_store.h"
 #include "prover/circom/formats/points.h"
 #include "prover/circom/formats/r1cs.h"
 #include "prover/systems/groth16/formats/zkey.h"
@@ -433,23 +432,16 @@ TEST_F(ReferencesTest, ARemovalNeedsTheFilesOfAVersionIfOneHasReferences) {
 
 TEST_F(ReferencesTest, ARepeatedRequestCompletesAnInterruptedOne) {
   using store::FaultyStore;
-  gateway_.reset();
-  auto real = std::move(store_);
-  auto faulty = std::make_unique<FaultyStore>(*real);
-  FaultyStore& faults = *faulty;
-  store_ = std::move(faulty);
-  start();
-  faults.set([](std::string_view call) {
+  start_on(faulty_);
+  faulty_.set([](std::string_view call) {
     return call.starts_with("set_references") ? FaultyStore::Fault::not_sent
                                               : FaultyStore::Fault::none;
   });
   const auto reply = put(kTarget, files_with({kFirst}));
   EXPECT_EQ(reply.status, 503U);
   EXPECT_NE(reply.body.find("product@1 is registered, but"), std::string::npos) << reply.body;
-  faults.heal();
+  faulty_.heal();
   EXPECT_TRUE(is_stored(add({kFirst})));
-  gateway_.reset();
-  store_ = std::move(real);
 }
 
 TEST_F(ReferencesTest, AreCheckedForNewAndKnownVersions) {

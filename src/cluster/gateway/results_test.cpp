@@ -8,7 +8,6 @@
 #include "cluster/gateway/results/stream_watch.h"
 #include "cluster/gateway/tasks/proof_request.h"
 #include "cluster/gateway/test_gateway.h"
-#include "cluster/store/testing/faulty_store.h"
 
 // Tests labels, the filters of lists, the stream of results, and waits for many tasks.
 namespace zkp::cluster::gateway::results_test {
@@ -27,7 +26,6 @@ class ResultsTest : public GatewayTest {
   ~ResultsTest() override { gateway_.reset(); }
   // Starts the gateway with a store that counts its calls.
   void SetUp() override {
-    start();
     faulty_.set([this](std::string_view call) {
       if (call == "outlines") ++outline_calls_;
       if (call == "heads") ++head_calls_;
@@ -35,9 +33,7 @@ class ResultsTest : public GatewayTest {
       return is_cut_ && call == "outlines" ? store::FaultyStore::Fault::not_sent
                                            : store::FaultyStore::Fault::none;
     });
-    gateway_ = Gateway::start(options_, {faulty_, *artifacts_, seal_, fingerprints_, cluster_,
-                                         *checker_, clock_, random_})
-                   .value();
+    start_on(faulty_);
   }
 
   static json addition(const json& labels) {
@@ -68,7 +64,6 @@ class ResultsTest : public GatewayTest {
     return "results?cursor=" + page.at("next_cursor").get<std::string>();
   }
 
-  store::FaultyStore faulty_{*store_};
   std::atomic<int> outline_calls_ = 0, head_calls_ = 0, read_calls_ = 0;
   std::atomic<bool> is_cut_ = false;
 };

@@ -1,6 +1,5 @@
 #include "cluster/gateway/embedded_files.h"
 #include "cluster/gateway/test_gateway.h"
-#include "cluster/store/testing/faulty_store.h"
 
 namespace zkp::cluster::gateway {
 namespace {
@@ -48,8 +47,7 @@ TEST_F(ServiceTest, RejectsRequestsOfOtherWebsites) {
 
 TEST_F(ServiceTest, NeedsMemoryForTheLargestRequest) {
   options_.max_memory_bytes = 10 * options_.max_body_bytes;
-  const auto refused = Gateway::start(
-      options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_, *checker_, clock_, random_});
+  const auto refused = new_gateway(*store_, fingerprints_);
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error().code, base::ErrorCode::invalid_argument);
 }
@@ -113,16 +111,14 @@ TEST_F(ServiceTest, CountsRequestsAndTasks) {
 }
 
 TEST_F(ServiceTest, HasMetricsOfRequestsWhileTheStoreIsUnreachable) {
-  const auto store = std::exchange(store_, std::make_unique<store::FaultyStore>(*store_));
-  start();
+  start_on(faulty_);
   auto client = this->client();  // A request is counted before the next one of its connection.
   EXPECT_THAT(client.get("/metrics").body, HasSubstr("zkp_tasks{"));
-  static_cast<store::FaultyStore&>(*store_).cut();
+  faulty_.cut();
   const auto reply = client.get("/metrics");
   EXPECT_EQ(reply.status, 200U);
   EXPECT_THAT(reply.body, HasSubstr("zkp_http_requests_total"));
   EXPECT_THAT(reply.body, Not(HasSubstr("zkp_tasks{")));
-  gateway_.reset();  // The gateway must stop before the stores are destroyed.
 }
 
 TEST_F(ServiceTest, ReturnsTheDashboardOnlyToBrowsers) {
@@ -187,8 +183,7 @@ TEST_F(ServiceTest, ReturnsTheDocumentation) {
 
 TEST_F(ServiceTest, FailsIfTheAddressIsInUse) {
   options_.listen = gateway_->address();
-  const auto second = Gateway::start(
-      options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_, *checker_, clock_, random_});
+  const auto second = new_gateway(*store_, fingerprints_);
   ASSERT_FALSE(second.ok());
   EXPECT_EQ(second.error().code, base::ErrorCode::unavailable);
 }

@@ -3,7 +3,6 @@
 
 #include "cluster/gateway/test_circuit_files.h"
 #include "cluster/gateway/test_gateway.h"
-#include "cluster/store/testing/faulty_store.h"
 
 namespace zkp::cluster::gateway {
 namespace {
@@ -167,13 +166,12 @@ TEST_F(TaskTest, WaitsForTheRequestedTime) {
 }
 
 TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
-  const auto store = std::exchange(store_, std::make_unique<store::FaultyStore>(*store_));
   options_.poll_interval = 1h;  // Only a notification can then wake the requests in time.
-  start();
+  start_on(faulty_);
   publish(proved_addition());
   const auto id = submit(kAddition);
   std::counting_semaphore<> reads(0);
-  static_cast<store::FaultyStore&>(*store_).set([&](std::string_view call) {
+  faulty_.set([&](std::string_view call) {
     if (call == "find") reads.release();
     return store::FaultyStore::Fault::none;
   });
@@ -188,7 +186,7 @@ TEST_F(TaskTest, WaitingRequestsReturnWhenTheTaskEnds) {
   complete(run_next(), proved_addition().proof);
   for (auto& waiter : waiters) EXPECT_EQ(waiter.get(), "completed");
   EXPECT_LT(std::chrono::steady_clock::now() - began, 50s);
-  gateway_.reset();  // The gateway must stop before the stores are destroyed.
+  gateway_.reset();  // The gateway must stop before `reads` is destroyed.
 }
 
 TEST_F(TaskTest, ASubmissionCanWaitForItsResult) {

@@ -17,6 +17,7 @@
 #include "cluster/proofs/checking/circom_checker.h"
 #include "cluster/store/memory/memory_artifacts.h"
 #include "cluster/store/memory/memory_store.h"
+#include "cluster/store/testing/faulty_store.h"
 #include "cluster/store/testing/test_claims.h"
 #include "io/http/test_client.h"
 #include "prover/systems/groth16/at_once.h"
@@ -108,17 +109,23 @@ class GatewayTest : public testing::Test {
     EXPECT_TRUE(store_->take_leadership(kTerm).ok());
   }
 
-  void start() {
+  base::Result<std::unique_ptr<Gateway>> new_gateway(store::Store& store,
+                                                     const Fingerprints& fingerprints) {
+    return Gateway::start(
+        options_, {store, *artifacts_, seal_, fingerprints, cluster_, *checker_, clock_, random_});
+  }
+  // Replaces the gateway by one with the current options.
+  void start_on(store::Store& store) {
     gateway_.reset();
     checker_ = std::make_unique<proofs::CircomChecker>(
         proofs::CircomChecker::Options{.kernels = prover::math::portable_kernels(),
                                        .random = random_,
                                        .trusted_powers = trusted_powers_});
-    auto gateway = Gateway::start(options_, {*store_, *artifacts_, seal_, fingerprints_, cluster_,
-                                             *checker_, clock_, random_});
+    auto gateway = new_gateway(store, fingerprints_);
     ASSERT_TRUE(gateway.ok()) << gateway.error().message;
     gateway_ = *std::move(gateway);
   }
+  void start() { start_on(*store_); }
   void SetUp() override { start(); }
 
   io::http::TestClient client() { return io::http::TestClient(gateway_->address()); }
@@ -170,7 +177,8 @@ class GatewayTest : public testing::Test {
 
   static constexpr task::Term kTerm{1};
   Gateway::Options options_;
-  std::unique_ptr<store::Store> store_ = store::make_memory_store();
+  const std::unique_ptr<store::Store> store_ = store::make_memory_store();
+  store::FaultyStore faulty_{*store_};  // A gateway uses it after start_on(faulty_).
   std::unique_ptr<store::ArtifactStore> artifacts_ = store::make_memory_artifacts();
   const InputKeys keys_ = test_input_keys();
   const InputSeal seal_ = keys_.seal();

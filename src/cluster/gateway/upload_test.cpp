@@ -6,7 +6,6 @@
 #include "cluster/gateway/test_gateway.h"
 #include "cluster/input_seal/sealed_parts.h"
 #include "cluster/store/tasks.h"
-#include "cluster/store/testing/faulty_store.h"
 
 namespace zkp::cluster::gateway {
 namespace {
@@ -349,9 +348,7 @@ TEST_F(PartsTest, ARegistrationWithOtherReferencesIsNoRepetition) {
 TEST_F(PartsTest, RecognizesTheFingerprintsOfDataFormat1) {
   Fingerprints fingerprints{base::SecretBytes(Fingerprints::kKeyBytes)};
   fingerprints.set_format_1_key(SharedKey(base::SecretBytes(SharedKey::kBytes)));
-  gateway_ = Gateway::start(options_, {*store_, *artifacts_, seal_, fingerprints, cluster_,
-                                       *checker_, clock_, random_})
-                 .value();
+  gateway_ = new_gateway(*store_, fingerprints).value();
   const auto store_task = [&](const char* key, std::initializer_list<base::ByteView> parts) {
     const auto id = task::TaskId::make(clock_.now(), random_);
     idempotency_key_ = key;
@@ -385,7 +382,6 @@ enum class Way { short_json, medium_json, long_json, batch, small_witness, large
 class RepetitionTest : public PartsTest, public testing::WithParamInterface<Way> {
  protected:
   RepetitionTest() { idempotency_key_ = "once"; }
-  ~RepetitionTest() override { gateway_.reset(); }
 
   // Returns the task's id, or the status of the refusal.
   json post(int priority = 5) {
@@ -412,7 +408,6 @@ class RepetitionTest : public PartsTest, public testing::WithParamInterface<Way>
     return send("POST", "/api/v1/proof", task.dump() + std::string(padding, ' '));
   }
 
-  store::FaultyStore faulty_{*store_};
   std::string upload_id_;
 };
 INSTANTIATE_TEST_SUITE_P(Ways, RepetitionTest,
@@ -449,10 +444,7 @@ TEST_P(RepetitionTest, AnInvalidRequestWithAUsedKeyIsAConflictUnlessItIsShort) {
 }
 
 TEST_P(RepetitionTest, TwoRacingRequestsGetOneTask) {
-  auto other =
-      std::exchange(gateway_, Gateway::start(options_, {faulty_, *artifacts_, seal_, fingerprints_,
-                                                        cluster_, *checker_, clock_, random_})
-                                  .value());
+  auto other = std::exchange(gateway_, new_gateway(faulty_, fingerprints_).value());
   // The second request goes to another gateway, while the first is about to store its task.
   std::promise<json> winner;
   faulty_.set([&](std::string_view call) {

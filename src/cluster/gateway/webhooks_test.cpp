@@ -106,11 +106,6 @@ class WebhooksTest : public GatewayTest {
   }
   ~WebhooksTest() override { gateway_.reset(); }
 
-  std::unique_ptr<Gateway> gateway_with(const Fingerprints& key) {
-    return Gateway::start(options_,
-                          {*store_, *artifacts_, seal_, key, cluster_, *checker_, clock_, random_})
-        .value();
-  }
   // Creates a webhook, to which state() and post() refer from then on.
   json create(const std::string& name = "a", json more = json::object()) {
     more["url"] = receiver_.url() + name;
@@ -399,7 +394,7 @@ TEST_F(WebhooksTest, WaitsForANewSecretAfterTheGatewaysKeyHasChanged) {
   base::SecretBytes key(Fingerprints::kKeyBytes);
   random_.fill(key.reveal_mutable());
   const Fingerprints other(std::move(key));
-  gateway_ = gateway_with(other);
+  gateway_ = new_gateway(*store_, other).value();
   end_task();
   EXPECT_EQ(state()["state"], "needs_new_secret");
   const std::string secret = post("/secret")["secret"];
@@ -428,7 +423,7 @@ TEST_F(WebhooksTest, AnotherGatewayGoesOnWithWhatWasUnderWay) {
 }
 
 TEST_F(WebhooksTest, TwoHealthyGatewaysDeliverEachTaskOnce) {
-  const auto second = gateway_with(fingerprints_);
+  const auto second = new_gateway(*store_, fingerprints_).value();
   create();
   for (int i = 0; i < 100; ++i) end_task();
   EXPECT_TRUE(reaches("backlog", 0));
