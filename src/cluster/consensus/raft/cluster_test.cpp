@@ -110,18 +110,8 @@ void TestCluster::stop_all() {
   for (auto& [number, node] : nodes_) node.raft.reset();
 }
 
-bool TestCluster::eventually(const std::function<bool()>& holds) {
-  const auto end = std::chrono::steady_clock::now() + base::kTestTimeout;
-  while (!holds()) {
-    if (std::chrono::steady_clock::now() > end) return false;
-    std::unique_lock lock(mutex_);
-    changed_.wait_for(lock, std::chrono::milliseconds(5));
-  }
-  return true;
-}
-
 bool TestCluster::eventually_agree(const std::function<bool(const Agreement&)>& holds) {
-  return eventually([&] {
+  return base::eventually([&] {
     return std::all_of(nodes_.begin(), nodes_.end(), [&](const auto& one) {
       return one.second.raft == nullptr || holds(*one.second.raft->agreement());
     });
@@ -149,7 +139,7 @@ std::optional<int> TestCluster::find_leader() {
 
 int TestCluster::leader() {
   std::optional<int> found;
-  const bool in_time = eventually([&] { return (found = find_leader()).has_value(); });
+  const bool in_time = base::eventually([&] { return (found = find_leader()).has_value(); });
   EXPECT_TRUE(in_time) << "no leader; announced: " << describe_history();
   return found.value_or(nodes_.begin()->first);
 }

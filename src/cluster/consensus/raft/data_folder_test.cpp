@@ -269,7 +269,7 @@ TEST(DataFolder, TheNodeLeavesWhenTheLogCannotBeWritten) {
     const base::Status status = answer.get();
     ASSERT_FALSE(status.ok());
     EXPECT_EQ(status.error().code, ErrorCode::unavailable);
-    EXPECT_TRUE(cluster.eventually([&] { return !raft.state().failure.empty(); }));
+    EXPECT_TRUE(base::eventually([&] { return !raft.state().failure.empty(); }));
   }
   EXPECT_THAT(raft.state().failure, HasSubstr("the log cannot be written"));
   EXPECT_EQ(raft.state().role, Role::follower);
@@ -300,7 +300,7 @@ TEST(DataFolder, ANodeThatWasKilledWhileItWaitedStartsAgain) {
   const fs::path folder = cluster.options(1).data_dir, copy = folder.native() + ".copy";
   const std::vector<Member> members = std::exchange(cluster.options(1).bootstrap_members, {});
   ASSERT_TRUE(cluster.start(1).ok());
-  ASSERT_TRUE(cluster.eventually([&] { return fs::exists(folder / "open-1"); }));
+  ASSERT_TRUE(base::eventually([&] { return fs::exists(folder / "open-1"); }));
   // A kill leaves the files as they are now, whereas a stop deletes the empty segments.
   fs::create_directory(copy);
   std::error_code renamed_meanwhile;
@@ -353,7 +353,7 @@ TEST(CatchUp, AFollowerWhoseRepliesDoNotArriveHasNotCaughtUp) {
   cluster.start_all();
   const int cut = cluster.a_follower();
   const auto state = [&] { return cluster.raft(cut).state(); };
-  ASSERT_TRUE(cluster.eventually([&] { return state().caught_up; }));
+  ASSERT_TRUE(base::eventually([&] { return state().caught_up; }));
   cluster.stop(cut);
   for (int node = 1; node <= 3; ++node) {
     if (node == cut) continue;
@@ -362,7 +362,7 @@ TEST(CatchUp, AFollowerWhoseRepliesDoNotArriveHasNotCaughtUp) {
   }
   ASSERT_TRUE(cluster.start(cut).ok());
   bool has_caught_up = false;
-  ASSERT_TRUE(cluster.eventually([&] {
+  ASSERT_TRUE(base::eventually([&] {
     const State now = state();
     has_caught_up = now.caught_up;
     return now.caught_up || now.cannot_reach_leader;
@@ -371,7 +371,7 @@ TEST(CatchUp, AFollowerWhoseRepliesDoNotArriveHasNotCaughtUp) {
   cluster.stop(cut);
   cluster.options(cut).peers.clear();
   ASSERT_TRUE(cluster.start(cut).ok());
-  EXPECT_TRUE(cluster.eventually([&] { return state().is_caught_up_voter(); }));
+  EXPECT_TRUE(base::eventually([&] { return state().is_caught_up_voter(); }));
 }
 
 TEST(Joining, ANodeKeepsJoiningOverARestartUntilItHasCaughtUp) {
@@ -382,16 +382,16 @@ TEST(Joining, ANodeKeepsJoiningOverARestartUntilItHasCaughtUp) {
   const auto has_joined = [&] {
     return cluster.raft(3).state().is_caught_up_voter() && !std::filesystem::exists(marker);
   };
-  ASSERT_TRUE(cluster.eventually(has_joined));
+  ASSERT_TRUE(base::eventually(has_joined));
   cluster.put("worker-1", kDraining);
   ASSERT_TRUE(cluster.eventually_agree([](const Agreement& one) { return !one.workers.empty(); }));
   cluster.stop_all();
   ASSERT_TRUE(base::write_file(marker, {}).ok());
   ASSERT_TRUE(cluster.start(3).ok());
-  ASSERT_TRUE(cluster.eventually([&] { return cluster.raft(3).state().term > 0; }));
+  ASSERT_TRUE(base::eventually([&] { return cluster.raft(3).state().term > 0; }));
   EXPECT_FALSE(cluster.raft(3).state().voter);
   cluster.start_all();
-  EXPECT_TRUE(cluster.eventually(has_joined));
+  EXPECT_TRUE(base::eventually(has_joined));
 }
 
 }  // namespace

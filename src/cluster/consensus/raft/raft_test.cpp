@@ -68,7 +68,7 @@ TEST(Raft, LimitsPendingRequests) {
   }
   EXPECT_EQ(full, kProposals - 4096);
   go_on.set_value();
-  EXPECT_TRUE(cluster.eventually([&] { return answers == kProposals; }));
+  EXPECT_TRUE(base::eventually([&] { return answers == kProposals; }));
 }
 
 int snapshots_of(TestCluster& cluster, int node) {
@@ -88,7 +88,7 @@ TEST_P(Snapshots, ServeForARestartAndForNewMembers) {
   cluster.options(1).snapshot_trailing = 4;
   cluster.start_all();
   for (int i = 0; i < 60; ++i) cluster.put(fmt::format("worker-{}", i), kDraining);
-  EXPECT_TRUE(cluster.eventually([&] { return snapshots_of(cluster, 1) > 0; }));
+  EXPECT_TRUE(base::eventually([&] { return snapshots_of(cluster, 1) > 0; }));
   // A clean stop closes the log's segment, so that the next snapshot can drop it.
   cluster.stop(1);
   cluster.start_all();

@@ -68,8 +68,6 @@ class TestCluster {
   void put(const std::string& worker, const WorkerRecord& record);
   // Repeats the request on the current leader until it succeeds.
   void on_leader(const std::function<void(Raft&, Done)>& request);
-  // Waits until `holds` is true, checking after each change of state and every few milliseconds.
-  bool eventually(const std::function<bool()>& holds);
   bool eventually_agree(const std::function<bool(const Agreement&)>& holds);
   bool eventually_all_have(const std::string& worker) {
     return eventually_agree([&](const Agreement& state) { return state.workers.contains(worker); });

@@ -99,7 +99,7 @@ class Tls : public testing::Test {
                      cluster_.certificates().folder());
   }
   bool logs(const std::string& text) {
-    const bool found = cluster_.eventually([&] { return log_.has(text); });
+    const bool found = base::eventually([&] { return log_.has(text); });
     EXPECT_TRUE(found) << "expected in the log: " << text << "\ngot: " << log_.text();
     return found;
   }
@@ -271,7 +271,7 @@ class TlsCluster : public testing::Test {
     cluster.start_all();
     cluster.put("worker-1", kDraining);
     for (const std::string& reason : reasons) {
-      EXPECT_TRUE(cluster.eventually([&] { return is_rejected(cluster, reason); }))
+      EXPECT_TRUE(base::eventually([&] { return is_rejected(cluster, reason); }))
           << reason << log_.text();
     }
     EXPECT_TRUE(cluster.raft(3).agreement()->workers.empty());
@@ -345,7 +345,7 @@ TEST_F(TlsCluster, CertificatesAreReplacedWhileTheClusterWorks) {
           read(next.folder() / io::certificates::kCaFile));
   }
   const int before = written;
-  EXPECT_TRUE(cluster.eventually([&] { return written > before + 10; }));
+  EXPECT_TRUE(base::eventually([&] { return written > before + 10; }));
   stop = true;
   traffic.join();
 

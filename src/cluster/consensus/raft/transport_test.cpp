@@ -117,7 +117,7 @@ TEST_P(Connections, KeepsClustersApart) {
   cluster.options(3).cluster_id = "another";
   cluster.start_all();
   cluster.put("worker-1", kDraining);
-  EXPECT_TRUE(cluster.eventually([&] { return cluster.raft(3).state().role == Role::candidate; }));
+  EXPECT_TRUE(base::eventually([&] { return cluster.raft(3).state().role == Role::candidate; }));
   EXPECT_EQ(cluster.raft(3).state().leader_id, "");
   EXPECT_TRUE(cluster.raft(3).agreement()->workers.empty());
 }
