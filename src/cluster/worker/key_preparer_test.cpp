@@ -122,6 +122,10 @@ class KeyPreparerTest : public testing::Test {
     };
     cache = CircuitCache::open(options, prover, fetch).value();
   }
+  void restart_with_key_memory(std::uint64_t bytes) {
+    options.max_key_memory_bytes = bytes;
+    restart();
+  }
   void SetUp() override { restart(); }
 
   static std::string digest_of(const char* file) {
@@ -145,10 +149,10 @@ class KeyPreparerTest : public testing::Test {
     sources.circuit = circuit;
     return sources;
   }
-  // Proves with the key "a", and lets each preparation end before the next proof.
-  void prove_slowly(unsigned times, const KeyPreparer::Sources& sources) {
+  // Lets each preparation end before the next proof.
+  void prove_slowly(unsigned times, const KeyPreparer::Sources& sources, const char* key = "a") {
     for (unsigned i = 0; i < times; ++i) {
-      prove("a", 1, sources);
+      prove(key, 1, sources);
       finish();
     }
   }
@@ -246,8 +250,7 @@ TEST_F(KeyPreparerTest, PreparesAgainWhenTheConstraintsBecomeKnown) {
 }
 
 TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherConstraints) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   prove("a", kProofs, r1cs);
   finish();
   for (int run = 0; run < 2; ++run) {
@@ -289,8 +292,7 @@ TEST_F(KeyPreparerTest, RemovesOldCachesWhoseTimingNobodyAskedFor) {
 }
 
 TEST_F(KeyPreparerTest, PreparesAgainWhenTheCircuitGetsReferences) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   prove("a", kProofs, r1cs);
   finish();
   EXPECT_EQ(load("a", with(kTwo)).cache_bytes, 6U);
@@ -301,8 +303,7 @@ TEST_F(KeyPreparerTest, PreparesAgainWhenTheCircuitGetsReferences) {
 }
 
 TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherReferencesOrOfAnotherProgram) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   KeyPreparer::Sources without_r1cs = with(kOne);
   without_r1cs.r1cs_digest = "";
   prove("a", kProofs, with(kOne));
@@ -321,13 +322,9 @@ TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherReferencesOrOfAnotherProgram) {
 }
 
 TEST_F(KeyPreparerTest, DoesWithoutReferencesThatAreUnusableOrMissing) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   for (const auto& [key, file] : {std::pair("a", kWrong), std::pair("b", "missing")}) {
-    for (unsigned i = 0; i < 3 * kProofs; ++i) {
-      prove(key, 1, with(file));
-      finish();
-    }
+    prove_slowly(3 * kProofs, with(file), key);
   }
   EXPECT_THAT(caches_on_disk(), testing::UnorderedElementsAre("a:r1cs", "b:r1cs"));
   EXPECT_EQ(prover.begun, 3U);
@@ -341,8 +338,7 @@ TEST_F(KeyPreparerTest, TheCacheThatIsReplacedTakesNoMemoryFromThePreparation) {
 }
 
 TEST_F(KeyPreparerTest, OtherReferencesStopThePreparationAndFreeTheKey) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   prover.keeps_running = true;
   prove("a", kProofs, of("vote", with(kOne)));
   ASSERT_TRUE(base::eventually([&] { return prover.steps > 0; }));
@@ -354,8 +350,7 @@ TEST_F(KeyPreparerTest, OtherReferencesStopThePreparationAndFreeTheKey) {
 }
 
 TEST_F(KeyPreparerTest, ACacheWithReferencesIsDeletedWhenNoCircuitHasThemAnyMore) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   prove_slowly(kProofs, of("vote", r1cs));
   prove_slowly(kProofs, of("vote", with(kOne)));
   EXPECT_EQ(counts().prepared, 1U);
@@ -395,13 +390,9 @@ TEST_F(KeyPreparerTest, OnlyDigestsBecomeNamesOfFiles) {
 }
 
 TEST_F(KeyPreparerTest, DoesWithoutConstraintsThatAreForeignOrMissing) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   for (const auto& [key, file] : {std::pair("a", "foreign"), std::pair("b", "missing")}) {
-    for (unsigned i = 0; i < 3 * kProofs; ++i) {
-      prove(key, 1, {.r1cs_digest = digest_of(file)});
-      finish();
-    }
+    prove_slowly(3 * kProofs, {.r1cs_digest = digest_of(file)}, key);
   }
   EXPECT_THAT(caches_on_disk(), testing::UnorderedElementsAre("a:", "b:"));
   EXPECT_EQ(prover.begun, 3U);
@@ -438,8 +429,7 @@ TEST_F(KeyPreparerTest, ReplacesARefutedCacheOnceAndWithoutTheConstraints) {
 }
 
 TEST_F(KeyPreparerTest, ARefutedCacheStopsThePreparationWithReferences) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   prove_slowly(kProofs, r1cs);
   prover.keeps_running = true;
   prove("a", kProofs, with(kOne));
@@ -453,8 +443,7 @@ TEST_F(KeyPreparerTest, ARefutedCacheStopsThePreparationWithReferences) {
 }
 
 TEST_F(KeyPreparerTest, ARefutedCacheRulesOutOneThatIsJustFinished) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   prove_slowly(kProofs, r1cs);
   const TextProver::Key& key = load("a", with(kOne));
   prover.before_use = [&] {
@@ -489,8 +478,7 @@ TEST_F(KeyPreparerTest, ShutdownStopsAPreparation) {
 }
 
 TEST_F(KeyPreparerTest, EvictionStopsAPausedPreparationAndFreesTheKey) {
-  options.max_key_memory_bytes = 2 * kKeyBytes - 1;
-  restart();
+  restart_with_key_memory(2 * kKeyBytes - 1);
   begin_endless_preparation();
   const std::weak_ptr key = cache->get(proofs::FileKind::key, digest_of("a"), {}).value();
   const KeyPreparer::Computation first(cache->preparer(), 0), second(cache->preparer(), 0);
@@ -535,8 +523,7 @@ TEST_F(KeyPreparerTest, BeginsEverMoreRarelyIfProofsKeepStoppingIt) {
 }
 
 TEST_F(KeyPreparerTest, LeavesAKeyThatFillsTheMemory) {
-  options.max_key_memory_bytes = kKeyBytes;
-  restart();
+  restart_with_key_memory(kKeyBytes);
   prove("a", kProofs);
   finish();
   EXPECT_EQ(prover.begun, 0U);
@@ -566,8 +553,7 @@ TEST_F(KeyPreparerTest, TheCacheCountsTowardsTheDiskLimit) {
 
 TEST_F(KeyPreparerTest, TheMappedCacheOfAnIdleKeyGivesItsDiskSpaceToAnotherKey) {
   options.max_disk_bytes = 8192;  // The disk has two blocks.
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   prove_slowly(kProofs, {});
   restart();
   EXPECT_GT(load("a").cache_bytes, 0U);
@@ -578,8 +564,7 @@ TEST_F(KeyPreparerTest, TheMappedCacheOfAnIdleKeyGivesItsDiskSpaceToAnotherKey) 
 }
 
 TEST_F(KeyPreparerTest, TellsWhichCacheTheProofsUse) {
-  options.max_key_memory_bytes = 10 * kKeyBytes;
-  restart();
+  restart_with_key_memory(10 * kKeyBytes);
   const auto use = [&](const KeyPreparer::Sources& sources) {
     const KeyPreparer::CacheUse found = cache->preparer().cache_use(digest_of("a"), sources);
     return std::pair(found.has_cache, found.has_references);

@@ -48,7 +48,16 @@ class CircomProverTest : public testing::Test {
     };
     const NewKey made = prover_.make_key({"addition", {}}, job_).value();
     zkey_ = made.key;
-    files_[FileKind::key] = prover_.load(FileKind::key, base::mapped_file(made.key)).value();
+    load(FileKind::key, made.key);
+  }
+
+  void load(FileKind kind, base::ByteView file) {
+    files_[kind] = prover_.load(kind, base::mapped_file(file)).value();
+  }
+  void load_key_of(const circom::ConstraintSystem& system) {
+    const auto key =
+        groth16::setup(system, {.kernels = prover::math::portable_kernels(), .random = random_});
+    load(FileKind::key, groth16::write_zkey(key.value()));
   }
 
   base::Result<statement::JsonProof> prove(const Statement& statement, base::ByteView inputs) {
@@ -116,8 +125,7 @@ TEST_F(CircomProverTest, TellsWrongInputsFromFalseStatements) {
 TEST_F(CircomProverTest, AProgramOfAnotherCircuitIsNotRun) {
   TestModule module;
   module.function("getWitnessSize").code = {TestModule::kConst, 0x80, 0x80, 0x80, 0x10};  // 2^25
-  files_[FileKind::program] =
-      prover_.load(FileKind::program, base::mapped_file(module.assemble())).value();
+  load(FileKind::program, module.assemble());
   const auto refused = prove({"default:vote@1", InputKind::signals}, "{}");
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(fault_of(refused), "mismatch wasm");
@@ -134,11 +142,7 @@ TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldContainTheInputs) {
   auto system = catalogue::build({"addition", {}}).value();
   ++system.public_input_count;
   --system.private_input_count;
-  auto key =
-      groth16::setup(system, {.kernels = prover::math::portable_kernels(), .random = random_})
-          .value();
-  files_[FileKind::key] =
-      prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value();
+  load_key_of(system);
   const auto refused =
       prove({"addition", InputKind::signals}, R"({"inputs": {"a": "3", "b": "4"}})");
   ASSERT_FALSE(refused.ok());
@@ -157,11 +161,7 @@ TEST_F(CircomProverTest, RefusesAKeyWhoseProofsWouldNotHideTheInputs) {
 
 class CircomProverCacheTest : public CircomProverTest {
  protected:
-  CircomProverCacheTest() {
-    files_[FileKind::key] =
-        prover_.load(FileKind::key, base::mapped_file(prover_.make_key(shape_, job_).value().key))
-            .value();
-  }
+  CircomProverCacheTest() { load(FileKind::key, prover_.make_key(shape_, job_).value().key); }
   const LoadedFile& key() { return *files_.at(FileKind::key); }
   bool proves() {
     return prove({shape_, InputKind::signals}, R"({"inputs": {"preimage": ["1", "2", "3"]}})").ok();
@@ -211,12 +211,8 @@ class CircomProverReferenceTest : public CircomProverTest {
  protected:
   CircomProverReferenceTest() {
     const auto system = circom::read_r1cs(circom::witness::test_file("weigh.r1cs")).value();
-    const auto key =
-        groth16::setup(system, {.kernels = prover::math::portable_kernels(), .random = random_})
-            .value();
-    files_[FileKind::key] =
-        prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value();
-    files_[FileKind::program] = prover_.load(FileKind::program, base::mapped_file(wasm_)).value();
+    load_key_of(system);
+    load(FileKind::program, wasm_);
   }
   base::Result<base::SharedBytes> make_cache(std::vector<std::string_view> inputs,
                                              std::uint64_t memory_bytes = 1 << 28) {
@@ -289,7 +285,7 @@ TEST_F(CircomProverUnrollingTest, AnExportedProgramIsTestedAgain) {
   EXPECT_GT(program().memory_bytes(), interpreted_bytes);
   const base::Bytes file = prover_.export_unrolled(program());
 
-  files_[FileKind::program] = prover_.load(FileKind::program, base::mapped_file(wasm_)).value();
+  load(FileKind::program, wasm_);
   EXPECT_EQ(prover_.use_unrolled(program(), wasm_).error().code, ErrorCode::data_loss);
   for (const std::size_t at : {std::size_t{0}, file.size() / 2, file.size() - 1}) {
     base::Bytes damaged = file;
@@ -308,11 +304,7 @@ TEST_F(CircomProverUnrollingTest, AKeyThatDoesNotFitLeavesTheProgramUnrolled) {
   unroll_and_confirm();
   auto system = circom::read_r1cs(circom::witness::test_file("weigh.r1cs")).value();
   for (auto& term : system.c.terms) term.coefficient = term.coefficient + term.coefficient;
-  const auto key =
-      groth16::setup(system, {.kernels = prover::math::portable_kernels(), .random = random_})
-          .value();
-  files_[FileKind::key] =
-      prover_.load(FileKind::key, base::mapped_file(groth16::write_zkey(key))).value();
+  load_key_of(system);
   const auto refused = prove_marked();
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(fault_of(refused), "unsatisfied wtns");
