@@ -2,7 +2,7 @@
 import { call, get } from "./api.js";
 import { h } from "./dom.js";
 import { time } from "./format.js";
-import { badge, card, confirm, copyable, empty, head, pages, row, say, table } from "./parts.js";
+import { askingFirst, badge, card, copyable, empty, head, labelled, pages, row, sayOutcome, smallButton, table } from "./parts.js";
 import { problemView } from "./problem_view.js";
 import { roles } from "./session.js";
 import { tokenCard } from "./token_card.js";
@@ -22,26 +22,12 @@ const keyColumns = [
 const logColumns = [{ name: "Time" }, { name: "Author", class: "wide" }, { name: "Change", class: "text" }];
 
 function revokeButton({ id, label }, refresh) {
-  const revoke = async () => {
-    if (
-      !(await confirm(
-        `Revoke the key of ${label}?`,
-        "Whoever uses it loses access within a second. This cannot be undone.",
-        "Revoke the key",
-      ))
-    )
-      return;
-    await call("DELETE", `/api/v1/api-keys/${encodeURIComponent(id)}`).then(
-      () => say("Revoked"),
-      (problem) => say(problem.message),
-    );
+  const text = "Whoever uses it loses access within a second. This cannot be undone.";
+  const revoke = askingFirst(`Revoke the key of ${label}?`, text, "Revoke the key", async () => {
+    await sayOutcome(call("DELETE", `/api/v1/api-keys/${encodeURIComponent(id)}`), "Revoked");
     refresh();
-  };
-  return h(
-    "button",
-    { type: "button", class: "small", "aria-label": `Revoke the key of ${label}`, onclick: revoke },
-    "Revoke",
-  );
+  });
+  return smallButton("Revoke", { "aria-label": `Revoke the key of ${label}`, onclick: revoke });
 }
 
 const keyRow = (session, refresh) => (key) =>
@@ -78,34 +64,15 @@ function createForm({ state, refresh }) {
     }
     refresh();
   };
+  const roleOptions = roles.map((name) => h("option", { value: name, selected: name === "submit" }, name));
   return h("form", { id: "create", class: "filters", onsubmit: create }, [
-    h(
-      "div",
-      {},
-      h("label", { for: "label" }, "Label"),
-      h("input", {
-        id: "label",
-        name: "label",
-        required: true,
-        maxlength: 100,
-        autocomplete: "off",
-        placeholder: "the shop's server",
-      }),
+    labelled(
+      "Label",
+      h("input", { id: "label", name: "label", required: true, maxlength: 100, autocomplete: "off", placeholder: "the shop's server" }),
     ),
-    h(
-      "div",
-      {},
-      h("label", { for: "role" }, "Role"),
-      h(
-        "select",
-        { id: "role", name: "role" },
-        roles.map((name) => h("option", { value: name, selected: name === "submit" }, name)),
-      ),
-    ),
-    h(
-      "div",
-      {},
-      h("label", { for: "rate" }, "Requests per second"),
+    labelled("Role", h("select", { id: "role", name: "role" }, roleOptions)),
+    labelled(
+      "Requests per second",
       h("input", { id: "rate", name: "rate", type: "number", min: 1, max: 1000000, placeholder: "no limit" }),
     ),
     h("button", { class: "primary" }, "Create a key"),

@@ -4,7 +4,7 @@ import { loadTimes, timesView } from "./circuit_times.js";
 import { h } from "./dom.js";
 import { count, isForgeable, proofSystem, size } from "./format.js";
 import { inputForm } from "./input_form.js";
-import { badge, card, confirm, copyable, facts, head, say } from "./parts.js";
+import { askingFirst, badge, card, copyable, empty, facts, head, keyLinks, plainList, say, sayOutcome, smallButton } from "./parts.js";
 import { problemView } from "./problem_view.js";
 import { link } from "./route.js";
 import { may } from "./session.js";
@@ -25,11 +25,8 @@ const timings = {
   uniform: "A proof takes the same work for all inputs, unless its task says that the witness does not.",
 };
 
-const keyLinks = ({ verification_key: key, verifier, setup }) =>
-  h("span", { class: "links" }, [
-    h("a", { href: key, download: "verification_key.json" }, "Verification key"),
-    !isForgeable(setup) && h("a", { href: verifier, download: "verifier.sol" }, "Solidity verifier"),
-  ]);
+const fileLinks = ({ verification_key: key, verifier, setup }) =>
+  h("span", { class: "links" }, keyLinks(key, !isForgeable(setup) && verifier));
 
 const keyFacts = (circuit) =>
   facts([
@@ -49,33 +46,24 @@ const keyFacts = (circuit) =>
     ],
     ["Not checked", circuit.not_checked],
     ["Problem", circuit.failure],
-    ["Files", circuit.verification_key && circuit.status !== "revoked" && keyLinks(circuit)],
+    ["Files", circuit.verification_key && circuit.status !== "revoked" && fileLinks(circuit)],
   ]);
 
 function useButton(circuit, refresh) {
   const { circuit: id, circuit_type: name } = circuit;
-  const use = async () => {
-    const text = `${name} will refer to ${id}. Everybody who verifies proofs of ${name} needs its verification key.`;
-    if (!(await confirm(`Use ${id}?`, text, "Use this version"))) return;
+  const text = `${name} will refer to ${id}. Everybody who verifies proofs of ${name} needs its verification key.`;
+  const use = askingFirst(`Use ${id}?`, text, "Use this version", async () => {
     const body = { version: Number(id.split("@")[1]) };
-    await call("PUT", `${circuitPath(name)}/current`, { body }).then(
-      () => say(`${name} is now ${id}`),
-      (problem) => say(problem.message),
-    );
+    await sayOutcome(call("PUT", `${circuitPath(name)}/current`, { body }), `${name} is now ${id}`);
     refresh();
-  };
-  return h(
-    "button",
-    { type: "button", class: "small", "aria-label": `Use this version: ${id}`, onclick: use },
-    "Use this version",
-  );
+  });
+  return smallButton("Use this version", { "aria-label": `Use this version: ${id}`, onclick: use });
 }
 
 // `name` is that of a circuit or of a version. `next` is the page that opens afterwards.
 function deleteButton(name, label, next, { state, refresh }) {
-  const remove = async () => {
-    const text = "Its files are deleted, and it takes no more tasks. Its proofs stay valid. This cannot be undone.";
-    if (!(await confirm(`Delete ${name}?`, text, label))) return;
+  const text = "Its files are deleted, and it takes no more tasks. Its proofs stay valid. This cannot be undone.";
+  const remove = askingFirst(`Delete ${name}?`, text, label, async () => {
     state.refusal = null;
     try {
       const { deleted, freed_bytes: freed } = await call("DELETE", circuitPath(name));
@@ -87,8 +75,8 @@ function deleteButton(name, label, next, { state, refresh }) {
       state.refusal = { name, problem };
       refresh();
     }
-  };
-  return h("button", { type: "button", class: "small bad", "aria-label": `${label}: ${name}`, onclick: remove }, label);
+  });
+  return smallButton(label, { class: "small bad", "aria-label": `${label}: ${name}`, onclick: remove });
 }
 
 const refusalView = (name, { refusal }) =>
@@ -117,21 +105,11 @@ const deleteCard = (name, context) =>
     refusalView(name, context.state),
   ]);
 
+const builtInKey = (circuit) =>
+  h("li", { "data-key": circuit.circuit, class: "version" }, h("strong", {}, circuit.circuit), keyFacts(circuit));
+
 const builtInKeys = ({ circuits }) =>
-  circuits.length
-    ? h(
-        "ul",
-        { class: "plain-list" },
-        circuits.map((circuit) =>
-          h(
-            "li",
-            { "data-key": circuit.circuit, class: "version" },
-            h("strong", {}, circuit.circuit),
-            keyFacts(circuit),
-          ),
-        ),
-      )
-    : h("p", { class: "empty" }, "No key yet. The network makes one for the first proof.");
+  circuits.length ? plainList(circuits.map(builtInKey)) : empty("No key yet. The network makes one for the first proof.");
 
 const command = (name) => `zkp proof submit ${name} --inputs input.json --wait`;
 
@@ -169,15 +147,7 @@ export const circuitPage = {
         h("div", { class: "stack", id: "keys" }, [
           isBuiltIn
             ? card("Keys", { id: "shapes" }, builtInKeys(circuit))
-            : card(
-                "Versions",
-                { id: "versions" },
-                h(
-                  "ul",
-                  { class: "plain-list" },
-                  versions.map((version) => versionView(version, circuit.circuit, context)),
-                ),
-              ),
+            : card("Versions", { id: "versions" }, plainList(versions.map((version) => versionView(version, circuit.circuit, context)))),
           card("On the command line", { id: "command" }, copyable("the command", command(name))),
           !isBuiltIn && may(session, "register") && deleteCard(circuit.circuit_type, context),
         ]),

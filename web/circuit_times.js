@@ -2,7 +2,7 @@
 import { get, Problem, taskPath } from "./api.js";
 import { h } from "./dom.js";
 import { count, duration } from "./format.js";
-import { badge, card, empty, row, table } from "./parts.js";
+import { badge, card, empty, plainList, row, table } from "./parts.js";
 import { link, queryText } from "./route.js";
 import { longestStage, stageBar, stageLegend, totalOf } from "./stages.js";
 import { taskLink } from "./task_table.js";
@@ -97,10 +97,9 @@ export function timesView(type, { tasks, latest, problem }) {
       table("Table of proving times", columns, summaryRows(tasks)),
       h("h3", {}, "Stages of the latest proofs"),
       fullMs > 0 && stageLegend(),
-      h(
-        "ul",
-        { class: "plain-list", id: "latest-stages" },
+      plainList(
         latest.map((task) => latestView(task, fullMs)),
+        "latest-stages",
       ),
     ],
     tasks.length === 0 && !problem && empty("No recent task has completed."),

@@ -1,6 +1,6 @@
 // What surrounds every page: the navigation, the state of the network, and who is logged in.
 import { h } from "./dom.js";
-import { moreAbout } from "./parts.js";
+import { moreAbout, smallButton } from "./parts.js";
 import { link } from "./route.js";
 import { logOut as endSession, may } from "./session.js";
 
@@ -43,7 +43,7 @@ export function accountView({ route, session, health, logOut }) {
     h("div", { class: "account" }, [
       healthLink(health),
       h("span", { class: "quiet who" }, `${session.project} · ${session.role}`),
-      session.session && h("button", { type: "button", class: "small", id: "logout", onclick: end }, "Log out"),
+      session.session && smallButton("Log out", { id: "logout", onclick: end }),
     ]),
   ];
 }

@@ -4,6 +4,7 @@ import { h } from "./dom.js";
 import { examples } from "./input_examples.js";
 import { readText } from "./input_file.js";
 import { allInputsField, fieldsOf, isJson, textOf, valueOf, valuesForFields } from "./inputs.js";
+import { smallButton } from "./parts.js";
 import { lineViews, problemView } from "./problem_view.js";
 import { link } from "./route.js";
 import { keepWarnings } from "./warnings.js";
@@ -115,17 +116,7 @@ export function inputForm(context) {
   };
   return h("form", { id: "inputs", onsubmit: send }, [
     h("div", { class: "row" }, [
-      example &&
-        h(
-          "button",
-          {
-            type: "button",
-            class: "small",
-            id: "example",
-            onclick: () => fill(JSON.stringify(example), context),
-          },
-          "Fill in an example",
-        ),
+      example && smallButton("Fill in an example", { id: "example", onclick: () => fill(JSON.stringify(example), context) }),
       h(
         "label",
         { class: "button small file" },

@@ -38,6 +38,12 @@ export const moreAbout = (code) =>
     "More about this",
   );
 
+// Links that download a verification key, and its contract unless `verifier` is false.
+export const keyLinks = (key, verifier) => [
+  h("a", { href: key, download: "verification_key.json" }, "Verification key"),
+  verifier && h("a", { href: verifier, download: "verifier.sol" }, "Solidity verifier"),
+];
+
 // Links to the first and the next page of a list. `after` in the address is the cursor, and `next` that of the next page.
 export const pages = (label, { page, query }, next, [first, more] = ["Newest", "Older"]) =>
   h("nav", { class: "row", "aria-label": label }, [
@@ -46,6 +52,21 @@ export const pages = (label, { page, query }, next, [first, more] = ["Newest", "
   ]);
 
 export const empty = (...content) => h("p", { class: "empty" }, ...content);
+
+export const plainList = (items, id) => h("ul", { class: "plain-list", id }, items);
+
+export const smallButton = (text, settings) => h("button", { type: "button", class: "small", ...settings }, text);
+
+// A control of a form, which must have an id, below its label.
+export const labelled = (title, control, settings = {}) => h("div", settings, h("label", { for: control.id }, title), control);
+
+// `colour` is the name of a CSS variable.
+export const swatch = (colour) => h("span", { class: "swatch", style: { background: `var(--${colour})` } });
+
+export function legend(series, label) {
+  const items = series.map(({ name, colour }) => h("li", { "data-key": name }, swatch(colour), name));
+  return h("ul", { class: "legend", "aria-label": label }, items);
+}
 
 // [[name, value], ...]. Values that are undefined, false or empty are left out.
 export const facts = (pairs, className = "facts") =>
@@ -82,6 +103,9 @@ export function say(text) {
   setTimeout(() => message.remove(), 4000);
 }
 
+// Says `success` when the request has succeeded, and otherwise what is wrong.
+export const sayOutcome = async (request, success) => say(await request.then(() => success).catch((problem) => problem.message));
+
 // Browsers have a clipboard only for pages from this machine or over HTTPS. Otherwise, the text is selected.
 async function copy(text, element) {
   try {
@@ -95,43 +119,27 @@ async function copy(text, element) {
 
 // Text that people take away with them. `label` says what it is.
 export function copyable(label, text, className = "") {
-  const button = h(
-    "button",
-    {
-      type: "button",
-      class: "small",
-      "aria-label": `Copy ${label}`,
-      onclick: (event) => copy(text, event.currentTarget.previousElementSibling),
-    },
-    "Copy",
-  );
+  const onclick = (event) => copy(text, event.currentTarget.previousElementSibling);
+  const button = smallButton("Copy", { "aria-label": `Copy ${label}`, onclick });
   const isLong = text.length > 200 || text.includes("\n");
   const box = h(isLong ? "pre" : "code", isLong ? { tabindex: "0", role: "region", "aria-label": label } : {}, text);
   return h("div", { class: `copyable ${className}` }, box, button);
 }
 
-// Asks before something that cannot be undone. Resolves to whether the user agrees.
-export function confirm(title, text, action) {
-  return new Promise((resolve) => {
-    const dialog = h(
-      "dialog",
-      {
-        "aria-labelledby": "dialog-title",
-        onclose: () => {
-          dialog.remove();
-          resolve(dialog.returnValue === "yes");
-        },
-      },
-      [
-        h("h2", { id: "dialog-title" }, title),
-        h("p", {}, text),
-        h("div", { class: "row" }, [
-          h("button", { type: "button", class: "primary", onclick: () => dialog.close("yes") }, action),
-          h("button", { type: "button", autofocus: true, onclick: () => dialog.close("") }, "Cancel"),
-        ]),
-      ],
-    );
-    document.body.append(dialog);
-    dialog.showModal();
-  });
-}
+// Returns a handler for a change that cannot be undone. It asks first, and calls `change` if the user agrees.
+export const askingFirst = (title, text, action, change) => () => {
+  const onclose = () => {
+    dialog.remove();
+    if (dialog.returnValue === "yes") change();
+  };
+  const dialog = h("dialog", { "aria-labelledby": "dialog-title", onclose }, [
+    h("h2", { id: "dialog-title" }, title),
+    h("p", {}, text),
+    h("div", { class: "row" }, [
+      h("button", { type: "button", class: "primary", onclick: () => dialog.close("yes") }, action),
+      h("button", { type: "button", autofocus: true, onclick: () => dialog.close("") }, "Cancel"),
+    ]),
+  ]);
+  document.body.append(dialog);
+  dialog.showModal();
+};

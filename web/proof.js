@@ -2,7 +2,7 @@
 import { call } from "./api.js";
 import { h } from "./dom.js";
 import { proofSystem } from "./format.js";
-import { card, copyable } from "./parts.js";
+import { card, copyable, keyLinks } from "./parts.js";
 
 const part = (name, open, ...content) => h("details", { open, "data-key": name }, h("summary", {}, name), ...content);
 
@@ -46,15 +46,6 @@ export function proofView({ task, calldata, hasContract, state, redraw }) {
     part("public.json", true, copyable("public.json", JSON.stringify(signals, null, 1))),
     part("Calldata for the Solidity verifier", false, copyable("the calldata", calldata)),
     receipt && part("Receipt of the worker", false, copyable("the receipt", receipt)),
-    key &&
-      h("p", { class: "links" }, [
-        h("a", { href: key, download: "verification_key.json" }, "Verification key"),
-        hasContract &&
-          h(
-            "a",
-            { href: key.replace("verification_key.json", "verifier.sol"), download: "verifier.sol" },
-            "Solidity verifier",
-          ),
-      ]),
+    key && h("p", { class: "links" }, keyLinks(key, hasContract && key.replace("verification_key.json", "verifier.sol"))),
   ]);
 }

@@ -1,7 +1,7 @@
 // Where the time of a completed task went, as a bar and in numbers.
 import { h } from "./dom.js";
 import { duration } from "./format.js";
-import { card, empty, facts } from "./parts.js";
+import { card, empty, facts, legend, swatch } from "./parts.js";
 
 /** @typedef {Record<string, number>} Stages */
 /** @typedef {{ stages?: Stages, key_prepared?: boolean, references_used?: boolean }} Measured */
@@ -18,9 +18,6 @@ const allStages = [
 
 /** @type {(stages: Stages) => number} */
 export const totalOf = (stages) => allStages.reduce((sum, { field }) => sum + stages[field], 0);
-
-/** @type {(colour: string) => HTMLElement} */
-const swatch = (colour) => h("span", { class: "swatch", style: { background: `var(--${colour})` } });
 
 /**
  * Bars can be compared if they have the same `fullMs`, which is the time that fills the whole width.
@@ -41,12 +38,7 @@ export function stageBar(stages, fullMs = totalOf(stages)) {
   );
 }
 
-export const stageLegend = () =>
-  h(
-    "ul",
-    { class: "legend", "aria-label": "Stages" },
-    allStages.map(({ name, colour }) => h("li", {}, swatch(colour), name)),
-  );
+export const stageLegend = () => legend(allStages, "Stages");
 
 /** @type {(stages: Stages) => string} */
 export function longestStage(stages) {

@@ -1,7 +1,7 @@
 // The charts of the overview, from GET /api/v1/statistics.
 import { h } from "./dom.js";
 import { count, duration } from "./format.js";
-import { figure } from "./parts.js";
+import { empty, figure, legend } from "./parts.js";
 import { link } from "./route.js";
 import "./time_chart.js";
 
@@ -13,26 +13,14 @@ const perMinute = (values, stepSeconds) => values.map((value) => (value * 60) / 
 
 function chart(id, title, unit, data) {
   const hasNone = data.series.every(({ values }) => values.every((value) => value === null));
-  const legend = data.series.length > 1 || data.series[0]?.name !== title;
+  const needsLegend = data.series.length > 1 || data.series[0]?.name !== title;
   return h("figure", { class: "card chart", id }, [
     h("figcaption", {}, [
       h("h2", {}, title, " ", h("small", {}, unit)),
-      legend &&
-        h(
-          "ul",
-          { class: "legend" },
-          data.series.map(({ name, colour }) =>
-            h(
-              "li",
-              { "data-key": name },
-              h("span", { class: "swatch", style: { background: `var(--${colour})` } }),
-              name,
-            ),
-          ),
-        ),
+      needsLegend && legend(data.series),
     ]),
     hasNone
-      ? h("p", { class: "empty" }, "No proofs in this time")
+      ? empty("No proofs in this time")
       : h("time-chart", { data: { ...data, label: `${title}, ${unit}` } }),
   ]);
 }

@@ -1,6 +1,7 @@
 // The form that filters the list of tasks. It keeps its values in the address: times in UTC, so that a link means the
 // same in each time zone.
 import { h } from "./dom.js";
+import { labelled } from "./parts.js";
 import { link } from "./route.js";
 
 /** @typedef {Record<string, string> & { label: string[] }} Query */
@@ -56,10 +57,7 @@ function search(event, query) {
 
 /** @type {(id: string, title: unknown, settings: object, className?: string) => HTMLElement} */
 const field = (id, title, settings, className) =>
-  h("div", { class: className }, [
-    h("label", { for: id }, title),
-    h("input", { id, autocomplete: "off", autocapitalize: "off", spellcheck: "false", ...settings }),
-  ]);
+  labelled(title, h("input", { id, autocomplete: "off", autocapitalize: "off", spellcheck: "false", ...settings }), { class: className });
 
 /** @type {(id: string, title: string, query: Query) => HTMLElement} */
 const timeField = (id, title, query) =>

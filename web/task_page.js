@@ -3,7 +3,7 @@ import { call, circuitPath, get, taskPath } from "./api.js";
 import { h } from "./dom.js";
 import { duration, isForgeable, time } from "./format.js";
 import { labelsView } from "./labels.js";
-import { badge, card, confirm, copyable, facts, head, moreAbout, say, taskBadges } from "./parts.js";
+import { askingFirst, badge, card, copyable, facts, head, moreAbout, say, taskBadges } from "./parts.js";
 import { proofView } from "./proof.js";
 import { link } from "./route.js";
 import { may } from "./session.js";
@@ -36,18 +36,11 @@ function progressView({ status, progress }) {
 }
 
 function cancelButton(task, refresh) {
-  const cancel = async () => {
-    if (
-      !(await confirm(
-        "Cancel this task?",
-        "The network deletes its inputs. You can submit them again as a new task.",
-        "Cancel the task",
-      ))
-    )
-      return;
+  const text = "The network deletes its inputs. You can submit them again as a new task.";
+  const cancel = askingFirst("Cancel this task?", text, "Cancel the task", async () => {
     await call("DELETE", taskPath(task.task_id)).catch((problem) => say(problem.message));
     refresh();
-  };
+  });
   return h("button", { type: "button", id: "cancel", onclick: cancel }, "Cancel the task");
 }
 

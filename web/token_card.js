@@ -1,12 +1,11 @@
 // Makes a token, for trying out a page of another website before it has a server that gets tokens.
 import { call } from "./api.js";
 import { h } from "./dom.js";
-import { card, copyable } from "./parts.js";
+import { card, copyable, labelled } from "./parts.js";
 import { problemView } from "./problem_view.js";
 
 /** @type {(name: string, label: string, placeholder: string) => HTMLElement} */
-const field = (name, label, placeholder) =>
-  h("div", {}, h("label", { for: name }, label), h("input", { id: name, name, placeholder, required: true }));
+const field = (name, label, placeholder) => labelled(label, h("input", { id: name, name, placeholder, required: true }));
 
 /**
  * @param {{ state: { token?: string, tokenProblem?: import("./api.js").Problem }, refresh: () => void }} page

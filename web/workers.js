@@ -1,6 +1,6 @@
 // What the overview, the list of workers and the page of one worker have in common.
 import { h } from "./dom.js";
-import { badge } from "./parts.js";
+import { badge, empty } from "./parts.js";
 import { link } from "./route.js";
 
 /**
@@ -34,7 +34,7 @@ export const workerLink = (id) => h("a", { href: link("workers", id) }, id);
 /** @type {(worker: Worker) => string} */
 export const speedOf = ({ relative_speed: speed }) => (speed ? `${Math.max(Math.round(100 * speed), 1)}\u00a0%` : "–");
 
-export const noWorker = () => h("p", { class: "empty" }, "No worker is connected. Start one with ", h("code", {}, "zkp-worker"), ".");
+export const noWorker = () => empty("No worker is connected. Start one with ", h("code", {}, "zkp-worker"), ".");
 
 /**
  * Returns the problems whose messages have the id of one of these workers as a whole word. Ids contain no spaces.
