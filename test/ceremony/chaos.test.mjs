@@ -89,8 +89,7 @@ async function run(t, ceremony, disk) {
       await eventually(() => existsSync(first.receipt) && /"sent"|"contribution"/.test(readFileSync(first.receipt, "utf8")));
       first.child.kill("SIGKILL");
       await first;
-      const { status, err } = await first.again();
-      assert.equal(status, 0, err);
+      await mustSucceed(first.again());
     },
   };
   let latecomer;

@@ -223,11 +223,9 @@ test("serve wants TLS for other machines, has it itself, and refuses a folder th
   const ceremony = new Ceremony(t);
   await ceremony.init(...INIT);
   await ceremony.fails(/without TLS/, "ceremony", "serve", ceremony.folder, "--listen", "0.0.0.0:0");
-  const subject = ["-subj", "/CN=ceremony", "-addext", "subjectAltName=IP:127.0.0.1"];
-  await ceremony.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-keyout", "key.pem", "-out", "chain.pem", ...subject]);
-  await ceremony.serve("--tls-certificate", ceremony.path("chain.pem"), "--tls-key", ceremony.path("key.pem"), "--open");
+  await ceremony.makeCertificate("ed25519");
+  await ceremony.serve("--tls-certificate", ceremony.path("fullchain.pem"), "--tls-key", ceremony.path("key.pem"), "--open");
   await ceremony.fails(/uses this folder/, "ceremony", "serve", ceremony.folder, "--listen", "127.0.0.1:0");
   await ceremony.fails(/certificate/, "ceremony", "contribute", ceremony.url);
-  const { status, err } = await ceremony.run([zkpProgram, "ceremony", "contribute", ceremony.url], { SSL_CERT_FILE: "chain.pem" });
-  assert.equal(status, 0, err);
+  await ceremony.succeeds([zkpProgram, "ceremony", "contribute", ceremony.url], { SSL_CERT_FILE: "fullchain.pem" });
 });

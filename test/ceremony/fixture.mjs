@@ -4,11 +4,13 @@ import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once, setMaxListeners } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { buffer } from "node:stream/consumers";
 import { testdata } from "../harness/files.mjs";
-import { eventually } from "../harness/network.mjs";
+import { eventually, serveHttpFor } from "../harness/network.mjs";
 import { snarkjsCommand, zkpProgram } from "../harness/programs.mjs";
 
 export const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20";
@@ -57,11 +59,15 @@ export class Ceremony {
 
   zkp = (...args) => this.run([zkpProgram, ...args]);
 
-  async ok(...args) {
-    const { status, out, err } = await this.zkp(...args);
-    assert.equal(status, 0, `zkp ${args.join(" ")}\n${out}${err}`);
+  /** Returns the output of a command that must succeed. */
+  async succeeds(command, env) {
+    const { status, out, err } = await this.run(command, env);
+    assert.equal(status, 0, `${command.join(" ")}\n${out}${err}`);
     return out;
   }
+
+  ok = (...args) => this.succeeds([zkpProgram, ...args]);
+  snarkjs = (...args) => this.succeeds([...snarkjsCommand, ...args]);
 
   /** Expects the exit status 1, and a message that matches. */
   async fails(pattern, ...args) {
@@ -70,10 +76,11 @@ export class Ceremony {
     assert.equal(status, 1);
   }
 
-  async snarkjs(...args) {
-    const { status, out, err } = await this.run([...snarkjsCommand, ...args]);
-    assert.equal(status, 0, `snarkjs ${args.join(" ")}\n${out}${err}`);
-    return out;
+  /** Writes key.pem, and fullchain.pem with a self-signed certificate for 127.0.0.1. */
+  makeCertificate(algorithm) {
+    const subject = ["-subj", "/CN=ceremony", "-addext", "subjectAltName=IP:127.0.0.1"];
+    const files = ["-keyout", "key.pem", "-out", "fullchain.pem"];
+    return this.succeeds(["openssl", "req", "-x509", "-newkey", algorithm, "-nodes", ...files, ...subject]);
   }
 
   async init(...args) {
@@ -81,21 +88,11 @@ export class Ceremony {
     await this.ok("ceremony", "announce", this.folder, "--beacon", "the hash of block 1000000");
   }
 
-  /** A second call uses the port of the first. `launcher` is a command that starts the program. */
+  /** A second call uses the port of the first. */
   async serve(...options) {
     const listen = this.url ? new URL(this.url).host : "127.0.0.1:0";
-    const [program, ...args] = [
-      ...(this.launcher ?? []),
-      zkpProgram,
-      "ceremony",
-      "serve",
-      this.folder,
-      "--listen",
-      listen,
-      "--log-json",
-      ...options,
-    ];
-    const server = (this.#server = spawn(program, args, { stdio: ["ignore", "pipe", "pipe"] }));
+    const args = ["ceremony", "serve", this.folder, "--listen", listen, "--log-json", ...options];
+    const server = (this.#server = spawn(zkpProgram, args, { stdio: ["ignore", "pipe", "pipe"] }));
     server.stderr.on("data", (text) => (this.log += text));
     const lines = createInterface(server.stdout).on("line", (line) => (this.log += `${line}\n`));
     const [first] = await Promise.race([once(lines, "line"), once(server, "close").then(() => [""])]);
@@ -137,6 +134,24 @@ export class Ceremony {
     const errors = kinds("error");
     return { ...report, status, errors, faults: errors.filter((kind) => !MISSING.includes(kind)), warnings: kinds("warning") };
   }
+}
+
+/** A proxy below the path /setup. `intercept` may answer itself, and then returns true. It can forward the request first. */
+export async function startProxy(t, ceremony, intercept) {
+  const url = await serveHttpFor(t, async (incoming, response) => {
+    const body = await buffer(incoming);
+    const options = { method: incoming.method, headers: incoming.headers };
+    const forward = () =>
+      new Promise((done) =>
+        request(ceremony.url + incoming.url.replace("/setup/", ""), options, done)
+          .on("error", () => response.destroy())
+          .end(body),
+      );
+    if (await intercept(Object.assign(incoming, { body }), response, forward)) return;
+    const answer = await forward();
+    answer.pipe(response.writeHead(answer.statusCode, answer.headers));
+  });
+  return `${url}/setup/`;
 }
 
 /** A contributor who sends the requests of the guide, as with curl. With a session, it is like a program. */

@@ -2,13 +2,11 @@
 import { strict as assert } from "node:assert";
 import { createPrivateKey, sign } from "node:crypto";
 import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { request } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 
-import { sha256, testdata } from "../harness/files.mjs";
-import { serveHttpFor } from "../harness/network.mjs";
-import { BEACON, Ceremony, Visitor } from "./fixture.mjs";
+import { sectionsOf, sha256, testdata, withSections } from "../harness/files.mjs";
+import { BEACON, Ceremony, startProxy, Visitor } from "./fixture.mjs";
 
 const digestOf = (path) => ({ sha256: sha256(readFileSync(path)), bytes: readFileSync(path).length });
 const sorted = (value) =>
@@ -34,15 +32,6 @@ function rewrite(ceremony, change) {
     previous = sha256(text);
   }
   writeRecord(ceremony, entries);
-}
-
-/** Returns views of the sections of a .zkey or an .r1cs, with their heads of 12 bytes. */
-function sectionsOf(file) {
-  const sections = new Map();
-  for (let at = 12; at < file.length; at += 12 + file.readUInt32LE(at + 4)) {
-    sections.set(file.readUInt32LE(at), file.subarray(at, at + 12 + file.readUInt32LE(at + 4)));
-  }
-  return sections;
 }
 
 function copyOf(t, ceremony) {
@@ -217,13 +206,11 @@ test("frauds in a ceremony with three contributions", async (t) => {
 // A wire that no constraint uses has infinity in C. The coordinator puts a point of IC there, and takes it out of the response.
 test("a coordinator that has a contributor divide a point of its choice", async (t) => {
   const ceremony = new Ceremony(t);
-  const r1cs = readFileSync(testdata("product.r1cs"));
-  const sections = sectionsOf(r1cs);
-  const wires = sections.get(1).readUInt32LE(12 + 36) + 1;
-  sections.get(1).writeUInt32LE(wires, 12 + 36);
+  const sections = sectionsOf(readFileSync(testdata("product.r1cs")));
+  const wires = sections.get(1).readUInt32LE(36) + 1;
+  sections.get(1).writeUInt32LE(wires, 36);
   sections.set(3, Buffer.concat([sections.get(3), Buffer.alloc(8)]));
-  sections.get(3).writeUInt32LE(8 * wires, 4);
-  writeFileSync(ceremony.path("vote.r1cs"), Buffer.concat([r1cs.subarray(0, 12), ...sections.values()]));
+  writeFileSync(ceremony.path("vote.r1cs"), withSections("r1cs", 1, [...sections]));
   await ceremony.init("--ptau", testdata("product.ptau"), "vote.r1cs");
   const unusedIn = (key) => sectionsOf(key).get(8).subarray(-64);
   const honest = readFileSync(ceremony.published("vote_0000.zkey"));
@@ -251,14 +238,13 @@ test("a coordinator that has a contributor divide a point of its choice", async 
 
 test("zkp believes no answer that the coordinator has not signed", async (t) => {
   const ceremony = await Ceremony.of(t);
-  const url = await serveHttpFor(t, async (incoming, response) => {
-    const { method, headers } = incoming;
-    const answer = await new Promise((done) => incoming.pipe(request(ceremony.url + incoming.url.slice(1), { method, headers }, done)));
-    const bytes = await buffer(answer);
-    response.writeHead(answer.statusCode).end(method === "PUT" ? bytes.toString().replaceAll("Alice", "Eve") : bytes);
+  const url = await startProxy(t, ceremony, async ({ method }, response, forward) => {
+    if (method !== "PUT") return false;
+    const answer = await forward();
+    return response.writeHead(answer.statusCode).end((await buffer(answer)).toString().replaceAll("Alice", "Eve"));
   });
   const [link] = await ceremony.invite();
-  await ceremony.fails(/lacks its signature/, "ceremony", "contribute", link.replace(ceremony.url, `${url}/`), "--name", "Alice");
+  await ceremony.fails(/lacks its signature/, "ceremony", "contribute", link.replace(ceremony.url, url), "--name", "Alice");
   assert.equal((await new Visitor(link).ask()).state, "done");
   // The file of the receipt has kept the hash, so the next run knows that the contribution is its own.
   await ceremony.ok("ceremony", "contribute", link);
@@ -267,14 +253,11 @@ test("zkp believes no answer that the coordinator has not signed", async (t) => 
 test("a coordinator that gives a contributor one circuit twice, and another one never", async (t) => {
   const ceremony = await Ceremony.of(t, ["vote", "tally"]);
   const [link, spare] = await ceremony.invite(2);
-  const url = await serveHttpFor(t, async (incoming, response) => {
+  const url = await startProxy(t, ceremony, ({ headers }) => {
     const hasContributed = ceremony.entries().length > 2;
-    const headers = { ...incoming.headers, "x-invitation": (hasContributed ? spare : link).split("#")[1] };
-    const options = { method: incoming.method, headers };
-    const answer = await new Promise((done) => incoming.pipe(request(ceremony.url + incoming.url.slice(1), options, done)));
-    response.writeHead(answer.statusCode).end(await buffer(answer));
+    headers["x-invitation"] = (hasContributed ? spare : link).split("#")[1];
   });
-  const arguments_ = [link.replace(ceremony.url, `${url}/`), "--receipt", "alice.json"];
+  const arguments_ = [link.replace(ceremony.url, url), "--receipt", "alice.json"];
   await ceremony.fails(/asks for a contribution to vote, but alice.json has one/, "ceremony", "contribute", ...arguments_);
   assert.ok((await ceremony.verify(ceremony.url, "--receipt", "alice.json")).errors.includes("not_contributed"));
 });

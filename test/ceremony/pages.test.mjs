@@ -66,15 +66,8 @@ test("three circuits get contributions from Chromium, Firefox, zkp and snarkjs, 
     compileTextInto(ceremony.scratch, name, source);
   }
   const names = Object.keys(circuits);
-  await ceremony.init(
-    "--ptau",
-    testdata("product.ptau"),
-    ...names.map((name) => `${name}.r1cs`),
-    "--title",
-    MARKUP,
-    "--description",
-    MARKUP,
-  );
+  const [ptau, r1csFiles] = [testdata("product.ptau"), names.map((name) => `${name}.r1cs`)];
+  await ceremony.init("--ptau", ptau, ...r1csFiles, "--title", MARKUP, "--description", MARKUP);
   await ceremony.serve();
   const links = await ceremony.invite(3);
   const [chromium, firefox] = [await startBrowser(t), await startBrowser(t, "firefox")];
@@ -87,26 +80,13 @@ test("three circuits get contributions from Chromium, Firefox, zkp and snarkjs, 
   const receipt = await saveReceipt(ceremony, pages[0]);
   await contributeWithSnarkjs(ceremony, pages[2], names);
   await ceremony.finish();
-  assert.deepEqual(
-    (
-      await ceremony.verify(
-        ceremony.url,
-        "--receipt",
-        receipt,
-        "--ptau",
-        testdata("product.ptau"),
-        "--r1cs",
-        ...names.map((name) => `${name}.r1cs`),
-      )
-    ).errors,
-    [],
-  );
+  assert.deepEqual((await ceremony.verify(ceremony.url, "--receipt", receipt, "--ptau", ptau, "--r1cs", ...r1csFiles)).errors, []);
 
   writeFileSync(ceremony.path("input.json"), '{"a": 3, "b": 5}');
   const network = ["--url", await startDevFor(t, scratchFolder())];
   for (const name of names) {
     const [key, wasm] = [ceremony.published(`${name}_final.zkey`), `${name}_js/${name}.wasm`];
-    assert.match(await ceremony.snarkjs("zkey", "verify", `${name}.r1cs`, testdata("product.ptau"), key), /#5 Final beacon.*ZKey Ok/s);
+    assert.match(await ceremony.snarkjs("zkey", "verify", `${name}.r1cs`, ptau, key), /#5 Final beacon.*ZKey Ok/s);
     await ceremony.ok("circuit", "add", name, "--r1cs", `${name}.r1cs`, "--wasm", wasm, "--zkey", key, ...network);
     const words = wordsOf(await ceremony.ok("proof", "submit", name, "--inputs", "input.json", "--calldata", ...network));
     const verifyProof = await deploy(compile(readFileSync(ceremony.published(`${name}_verifier.sol`), "utf8")));

@@ -18,20 +18,7 @@ test("a browser, zkp and curl contribute through nginx with TLS, with more than 
   ceremony.url = `http://127.0.0.1:${inner}/`;
   await ceremony.serve("--public-url", url);
 
-  const subject = ["-subj", "/CN=ceremony", "-addext", "subjectAltName=IP:127.0.0.1"];
-  await ceremony.run([
-    "openssl",
-    "req",
-    "-x509",
-    "-newkey",
-    "rsa:2048",
-    "-nodes",
-    "-keyout",
-    "key.pem",
-    "-out",
-    "fullchain.pem",
-    ...subject,
-  ]);
+  await ceremony.makeCertificate("rsa:2048");
   const [, settings] = readFileSync(join(top, "docs/guides/ceremony.md"), "utf8").match(/```nginx\n(.*?)```/s);
   const folders = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map((name) => `${name}_temp_path ${name};`).join(" ");
   const server = settings.replace("443", `127.0.0.1:${outer}`).replace("8090", inner);
@@ -45,11 +32,7 @@ test("a browser, zkp and curl contribute through nginx with TLS, with more than 
   await eventually(() => existsSync(ceremony.path("nginx.pid")) || hasEnded());
   if (hasEnded()) assert.fail(JSON.stringify(await nginx));
 
-  const succeeds = async (...command) => {
-    const { status, out, err } = await ceremony.run(command, { SSL_CERT_FILE: "fullchain.pem", CURL_CA_BUNDLE: "fullchain.pem" });
-    assert.equal(status, 0, out + err);
-    return out;
-  };
+  const succeeds = (...command) => ceremony.succeeds(command, { SSL_CERT_FILE: "fullchain.pem", CURL_CA_BUNDLE: "fullchain.pem" });
   const links = await ceremony.invite(3);
   assert.ok(links[0].startsWith(url));
   const page = await openPage(await startBrowser(t, "chromium", { acceptInsecureCerts: true }), links[0]);

@@ -9,8 +9,8 @@ import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 
 import { testdata, top } from "../harness/files.mjs";
-import { eventually, serveHttpFor } from "../harness/network.mjs";
-import { Ceremony, randomToken, Visitor } from "./fixture.mjs";
+import { eventually } from "../harness/network.mjs";
+import { Ceremony, randomToken, startProxy, Visitor } from "./fixture.mjs";
 
 const program = (link) => new Visitor(link, { "X-Session": randomToken() });
 
@@ -19,24 +19,6 @@ async function contributed(ceremony, visitor, { file }, command = ["contribute"]
   writeFileSync(ceremony.path(file), await visitor.download(file));
   await ceremony.ok("zkey", ...command, file, "new.zkey", ...more);
   return readFileSync(ceremony.path("new.zkey"));
-}
-
-/** A proxy below the path /setup. `intercept` may answer itself, and then returns true. It can forward the request first. */
-async function startProxy(t, ceremony, intercept) {
-  const url = await serveHttpFor(t, async (incoming, response) => {
-    const body = await buffer(incoming);
-    const options = { method: incoming.method, headers: incoming.headers };
-    const forward = () =>
-      new Promise((done) =>
-        request(ceremony.url + incoming.url.replace("/setup/", ""), options, done)
-          .on("error", () => response.destroy())
-          .end(body),
-      );
-    if (await intercept(Object.assign(incoming, { body }), response, forward)) return;
-    const answer = await forward();
-    answer.pipe(response.writeHead(answer.statusCode, answer.headers));
-  });
-  return `${url}/setup/`;
 }
 
 test("nobody waits for a silent contributor, who may come back (p0tion 297 and 363, kzg-ceremony 24)", async (t) => {

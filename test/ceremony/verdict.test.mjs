@@ -1,10 +1,9 @@
 // `verify` exits with 0 only if the user's own evidence shows that the results are safe, and otherwise names what is missing.
 import { strict as assert } from "node:assert";
-import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 
-import { testdata } from "../harness/files.mjs";
+import { sha256, testdata } from "../harness/files.mjs";
 import { interop } from "../harness/programs.mjs";
 import { Ceremony, Visitor } from "./fixture.mjs";
 
@@ -57,13 +56,11 @@ test("each piece of evidence is needed", async (t) => {
   await lacks(["not_contributed"], ceremony, "--receipt", alice, receiptOf({ entries: entries.slice(0, -1), sent }), ...own);
   await lacks(["not_contributed"], ceremony, "--receipt", alice, receiptOf({ entries: entries.slice(0, 1) }), ...own);
 
-  const { sha256 } = await ceremony.verify(ceremony.url, "--receipt", alice, ...own);
+  const report = await ceremony.verify(ceremony.url, "--receipt", alice, ...own);
   const text = await ceremony.ok("ceremony", "verify", ceremony.url, "--receipt", alice, ...own);
   for (const name of ["vote_final.zkey", "tally_verifier.sol", "tally_verification_key.json", "vote.r1cs", "powers.ptau"]) {
-    const hash = createHash("sha256")
-      .update(readFileSync(ceremony.published(name)))
-      .digest("hex");
-    assert.equal(sha256[name], hash);
+    const hash = sha256(readFileSync(ceremony.published(name)));
+    assert.equal(report.sha256[name], hash);
     assert.ok(text.includes(`\n${hash}  ${name}\n`));
   }
 });
