@@ -3,21 +3,17 @@ import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { afterEach, test } from "node:test";
+import { test } from "node:test";
 
 import { digestOf, R, scratchFolder } from "../../../test/harness/files.mjs";
 import { eventually } from "../../../test/harness/network.mjs";
-import { completed, problem, startServer, task } from "./server.mjs";
+import { server, start as connect } from "./connected.mjs";
+import { completed, problem, task } from "./server.mjs";
 
 const scratch = scratchFolder();
 const { Client, ZkpError, configure, groth16 } = await import("../dist/node.js");
 
-let server;
-afterEach(() => server?.stop());
-const start = async (behave) => {
-  server = await startServer(behave);
-  return new Client({ url: server.url, key: "zkp_1_2" });
-};
+const start = (behave) => connect(behave, "zkp_1_2");
 const requests = (count) => eventually(() => server.requests.length >= count);
 
 test("submits inputs as decimals, which it does not reduce, and waits for the proof", async () => {

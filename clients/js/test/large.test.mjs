@@ -3,24 +3,18 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, test } from "node:test";
+import { test } from "node:test";
 
 import { scratchFolder, sha256 } from "../../../test/harness/files.mjs";
 import { eventually } from "../../../test/harness/network.mjs";
-import { completed, problem, startServer, task } from "./server.mjs";
+import { server, start } from "./connected.mjs";
+import { completed, problem, task } from "./server.mjs";
 
 const scratch = scratchFolder();
-const { Client } = await import("../dist/node.js");
 
 const MIB = 2 ** 20;
 const witness = Buffer.concat([Buffer.from("wtns"), randomBytes(8 * MIB - 3)]); // one byte too large for one request
 
-let server;
-afterEach(() => server?.stop());
-const start = async (behave) => {
-  server = await startServer(behave);
-  return new Client({ url: server.url });
-};
 const sent = (method, path) => server.requests.filter((each) => each.method === method && each.url.includes(path));
 
 // Has one upload with three parts. `interfere` can answer in its place, and change `parts`.

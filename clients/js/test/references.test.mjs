@@ -10,8 +10,7 @@ import { gzipSync } from "node:zlib";
 import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
 import { compileInto, endCurves, interop } from "../../../test/harness/programs.mjs";
 import { groth16, prepareKey } from "../dist/node.js";
-import { copyOfKey, program } from "./native.mjs";
-import { withAddon, withProgram, withWasm } from "./native.mjs";
+import { copyOfKey, program, withAddon, withProgram, withWasm } from "./native.mjs";
 import { product, reveals, SECRET } from "./product.mjs";
 
 const snarkjs = interop("snarkjs");

@@ -1,17 +1,10 @@
 // Labels, the stream of results, and the wait for a batch.
 import assert from "node:assert/strict";
-import { afterEach, test } from "node:test";
+import { test } from "node:test";
 
-import { completed, problem, startServer, task } from "./server.mjs";
+import { server, start } from "./connected.mjs";
+import { completed, problem, task } from "./server.mjs";
 
-const { Client } = await import("../dist/node.js");
-
-let server;
-afterEach(() => server?.stop());
-const start = async (behave) => {
-  server = await startServer(behave);
-  return new Client({ url: server.url });
-};
 const answering = (...answers) => start(() => answers.shift());
 const done = (id, more) => ({ ...completed, task_id: id, ...more });
 const page = (tasks, next_cursor, has_more = false) => ({

@@ -6,8 +6,7 @@ import { test } from "node:test";
 
 import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
 import { interop } from "../../../test/harness/programs.mjs";
-import { dist, inProcess, program, PROVERS, succeeding } from "./native.mjs";
-import { withCommands, withProgram } from "./native.mjs";
+import { dist, inProcess, program, PROVERS, succeeding, withCommands, withProgram } from "./native.mjs";
 
 const [firstKey, plonkKey, witness, r1cs, ptau] = ["_0000.zkey", "_plonk.zkey", ".wtns", ".r1cs", ".ptau"].map((ending) =>
   JSON.stringify(testdata(`product${ending}`)),
