@@ -2,31 +2,27 @@
 //!
 //! In a conversion, each number must be less than its modulus, and each point must be in its group.
 
-#[allow(clippy::duplicate_mod)]
+#![allow(clippy::duplicate_mod)]
+
 #[path = "arkworks/conversions.rs"]
 mod conversions;
 #[cfg(feature = "local")]
-#[allow(clippy::duplicate_mod)]
 #[path = "arkworks/groth16.rs"]
 mod groth16;
 #[cfg(feature = "local")]
 #[allow(unsafe_code)]
-#[allow(clippy::duplicate_mod)]
 #[path = "arkworks/native.rs"]
 mod native;
 #[cfg(feature = "local")]
-#[allow(clippy::duplicate_mod)]
 #[path = "arkworks/probe.rs"]
 mod probe;
 #[cfg(feature = "local")]
-#[allow(clippy::duplicate_mod)]
 #[path = "arkworks/prover.rs"]
 mod prover;
 #[cfg(feature = "local")]
 #[path = "arkworks/relations_05.rs"]
 mod relations;
 #[cfg(feature = "local")]
-#[allow(clippy::duplicate_mod)]
 #[path = "arkworks/sides.rs"]
 mod sides;
 
