@@ -6,12 +6,11 @@ import re
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from expensive import MIB
 from harness import WORKERS, wait_until
 from harness.operated import TINY, padded, vote
 from shared import Shared
 from tenant import Tenant, tree, witness_of, witness_with_values
-
-MIB = 1 << 20
 
 
 def statuses(batch):
@@ -25,8 +24,7 @@ class Limits(Shared):
 
     def test_a_witness_must_have_the_size_of_its_circuit(self):
         self.up()
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         for witness in (witness_with_values(200_000), padded(witness_of(2), 6 * MIB), witness_of(2) + bytes(5000)):
             for answer in (tenant.begin(witness, "vote"), tenant.submit_witness("vote", witness), tenant.begin(witness, "vote", "share")):
                 self.assertEqual((answer.status, answer.body.get("reason")), (422, "mismatch"), answer)
@@ -37,8 +35,7 @@ class Limits(Shared):
 
     def test_a_task_that_kills_workers_ends(self):
         self.up(ZKP_HEARTBEAT_MS="250", ZKP_HEARTBEATS_MISSED="8")
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         task = tenant.submit(vote(10**12)).body["task_id"]
         for attempt in range(1, 5):
 
@@ -64,8 +61,7 @@ class Limits(Shared):
 
     def test_unknown_names_in_a_batch_read_few_circuits(self):
         self.up()
-        tenant = self.tenant(name="many")
-        tenant.register("vote")
+        tenant = self.tenant_with_vote(name="many")
         self.copy_circuit("many", "vote", 300)
         answer = tenant.submit_batch([vote(name=f"copy-{number}x") for number in range(1000)])
         self.assertEqual(statuses(answer), [404] * 1000)
@@ -80,8 +76,7 @@ class Limits(Shared):
 
     def test_a_witness_in_one_request_counts_for_the_quota(self):
         self.up_without_workers(ZKP_MAX_PROJECT_MIB="10")
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         self.allow_padded_witnesses()
         self.assertEqual(tenant.submit_witness("vote", padded(witness_of(2), 40 * MIB)).status, 429)
         answers = [tenant.submit_witness("vote", padded(witness_of(2), 4 * MIB)).status for _ in range(3)]
@@ -116,8 +111,7 @@ class Steps(Shared):
 
     def test_a_part_that_meets_a_deletion_gets_404(self):
         self.up()
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         self.sql("""
             CREATE FUNCTION wait_for_deletion() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
               WHILE EXISTS (SELECT FROM artifact_uploads u WHERE u.id = NEW.upload_id) LOOP PERFORM pg_sleep(0.01); END LOOP;
@@ -156,8 +150,7 @@ class Steps(Shared):
 
     def test_repeated_requests_get_their_first_answers_after_a_deletion(self):
         self.up()
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         upload = {"circuit_type": "vote", "upload_id": tenant.upload(witness_of(2), "vote")}
 
         def submit_all():
@@ -174,8 +167,7 @@ class Steps(Shared):
 
     def test_the_proofs_of_a_deleted_circuit_verify(self):
         self.up()
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         result = tenant.prove(vote())["result"]
         tenant.call("DELETE", "circuits/vote")
         wanted = {"circuit_type": "vote@1", "proof": result["proof"], "public_signals": result["public_signals"]}
@@ -185,8 +177,7 @@ class Steps(Shared):
 
     def test_only_an_upload_passes_as_an_upload_id(self):
         self.up()
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         task = tenant.prove(vote())["task_id"]
         used = tenant.prove({"circuit_type": "vote", "upload_id": tenant.upload(witness_of(2), "vote")})["task_id"]
         for name, upload in (("nonsense", task), ("vote", task), ("nonsense", used)):
@@ -194,8 +185,7 @@ class Steps(Shared):
 
     def test_open_uploads_are_listed_and_end_with_their_circuit(self):
         self.up()
-        tenant = self.tenant()
-        tenant.register("vote")
+        tenant = self.tenant_with_vote()
         upload = tenant.begin(witness_of(2), "vote").body["upload_id"]
         self.assertEqual([each["upload_id"] for each in tenant.call("GET", "uploads")["uploads"]], [upload])
         self.assertEqual(self.tenant().call("GET", "uploads")["uploads"], [])

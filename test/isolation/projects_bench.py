@@ -27,7 +27,7 @@ class Projects(Shared):
     def fill(self, cluster, projects):
         """Returns a client of each project. The workers are stopped."""
         self.cluster = cluster
-        self.up(ZKP_BIN_DIR=self.programs)
+        self.up()
         with ThreadPoolExecutor(2) as pool:
             tenants = list(pool.map(lambda _: self.tenant(), range(projects)))
         tenants[0].prove(TINY)
@@ -59,7 +59,6 @@ class Projects(Shared):
         return (cpu_after - cpu_before) / (completed - first)
 
     def test_a_thousand_waiting_projects(self):
-        self.programs = self.cluster.settings["ZKP_BIN_DIR"]
         clusters = [self.cluster, self.enterContext(Cluster())]
         sides = [(cluster, self.fill(cluster, count)) for cluster, count in zip(clusters, PROJECTS, strict=True)]
         rounds = [[self.measure(*side) for side in sides] for _ in range(ROUNDS)]

@@ -27,9 +27,8 @@ class Scale(Shared):
     def fill(self, cluster, circuits, queues, waiting):
         """Returns the client of the project that has them all."""
         self.cluster = cluster
-        self.up(ZKP_BIN_DIR=self.programs, ZKP_MEMORY_MIB="128")
-        tenant = self.tenant(name="many")
-        tenant.register("vote")
+        self.up(ZKP_MEMORY_MIB="128")
+        tenant = self.tenant_with_vote(name="many")
         self.copy_circuit("many", "vote", circuits, memory_bytes=1 << 50)
         for first in range(0, queues, 20):
             self.assertEqual(tenant.submit_batch([waiting(first + n) for n in range(20)]).body["accepted"], 20)
@@ -44,7 +43,6 @@ class Scale(Shared):
         self.compare(of_large_tree)
 
     def compare(self, waiting):
-        self.programs = self.cluster.settings["ZKP_BIN_DIR"]
         clusters = [self.cluster, self.enterContext(Cluster())]
         tenants = [self.fill(cluster, *size, waiting) for cluster, size in zip(clusters, SIZES, strict=True)]
         times = {(work, size): [] for work in ("registration", "task") for size in SIZES}

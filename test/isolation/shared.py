@@ -17,8 +17,10 @@ class Shared(Operated):
         self.addCleanup(tenant.close)
         return tenant
 
-    def log_of(self, node):
-        return (self.cluster.folder / f"logs/{node}.log").read_text()
+    def tenant_with_vote(self, name=""):
+        tenant = self.tenant(name=name)
+        tenant.register("vote")
+        return tenant
 
     def copy_circuit(self, project, name, count, memory_bytes=None):
         """Adds the names copy-1, copy-2 and so on, far quicker than registrations."""

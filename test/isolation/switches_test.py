@@ -40,8 +40,8 @@ class Switches(Shared):
         )
         self.restart("api-gateway", **storage, **switches)
         self.assertEqual(Api(self.api.url).send("GET", "/api/v1/circuits")[0], 401)
-        self.assertIn(f"object storage {OTHER_MACHINE} is not encrypted", self.log_of("api-gateway"))
-        self.assertNotIn("needs no API keys", self.log_of("api-gateway"))
+        self.assertIn(f"object storage {OTHER_MACHINE} is not encrypted", self.cluster("logs", "api-gateway"))
+        self.assertNotIn("needs no API keys", self.cluster("logs", "api-gateway"))
 
     def test_a_gateway_without_api_keys_warns(self):
         self.up()

@@ -14,6 +14,7 @@ import { check, library, projectWith, SPEC, unpack, zkpNetwork } from "./layout.
 
 const snarkjs = "node node_modules/snarkjs/dist/cjs/cli.cjs";
 
+const USES_CLIENT = { dependencies: { "zkp-network": SPEC } };
 const USES_SNARKJS = { dependencies: { snarkjs: "^0.7.0" } };
 const standIn = (name, script) => ({
   [`node_modules/${name}/package.json`]: { name: "snarkjs", version: "0.7.0", bin: { snarkjs: "run.js" } },
@@ -120,7 +121,7 @@ test("check finds who is not replaced, and copies", async (t) => {
 
   project.write({ "package.json": { dependencies: { nests: "1" } } });
   assert.match((await check(project, 1)).steps[0], /^add zkp-network/);
-  project.write({ "package.json": { dependencies: { "zkp-network": SPEC } } });
+  project.write({ "package.json": USES_CLIENT });
   assert.deepEqual((await check(project, 0)).steps, [], "nothing uses snarkjs");
 });
 
@@ -158,8 +159,7 @@ test("switch replaces other rules for snarkjs, and keeps the rest of a file", as
 });
 
 test("switch edits pnpm-workspace.yaml, and changes no other text in it", async (t) => {
-  const manifest = { dependencies: { "zkp-network": SPEC } };
-  const project = projectWith(t, ["zkp-network"], { "package.json": manifest, "pnpm-lock.yaml": "" });
+  const project = projectWith(t, ["zkp-network"], { "package.json": USES_CLIENT, "pnpm-lock.yaml": "" });
   const rule = `snarkjs: "${SPEC}"`;
   const crlf = (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`;
   const commented = [
@@ -187,9 +187,9 @@ test("switch edits pnpm-workspace.yaml, and changes no other text in it", async 
     ["overrides:\n\ta: 1\n", /pnpm-workspace.yaml: Tabs .* line 2/],
     ["overrides: [a]\n", /want a map in overrides/],
   ]) {
-    project.write({ "package.json": manifest, "pnpm-workspace.yaml": text });
+    project.write({ "package.json": USES_CLIENT, "pnpm-workspace.yaml": text });
     assert.match((await project.run(`${zkpNetwork} switch`, 2)).stderr, reason);
-    assert.deepEqual([JSON.parse(project.read("package.json")), project.read("pnpm-workspace.yaml")], [manifest, text]);
+    assert.deepEqual([JSON.parse(project.read("package.json")), project.read("pnpm-workspace.yaml")], [USES_CLIENT, text]);
   }
 });
 
@@ -200,8 +200,7 @@ test("switch puts pnpm's overrides where the installed version reads them", asyn
     ['{"packageManager":"pnpm@10.34.10"}', "packages: []\n", "package.json"],
     ["packageManager: pnpm@10.0.0\n", "'overrides': {}\n", "pnpm-workspace.yaml"],
   ]) {
-    const manifest = { dependencies: { "zkp-network": SPEC } };
-    project.write({ "package.json": manifest, "node_modules/.modules.yaml": modules, "pnpm-workspace.yaml": workspace });
+    project.write({ "package.json": USES_CLIENT, "node_modules/.modules.yaml": modules, "pnpm-workspace.yaml": workspace });
     assert.equal(/^(\S+): set \S*overrides/m.exec((await project.run(`${zkpNetwork} switch`)).stdout)[1], file);
   }
 });
@@ -232,7 +231,7 @@ test("switch says why it cannot work, and changes nothing", async (t) => {
   await refuses(/no lock file/);
   project.write({ "package-lock.json": { lockfileVersion: 1 } });
   await refuses(/install zkp-network with npm/);
-  project.write({ "package.json": { dependencies: { "zkp-network": SPEC } } });
+  project.write({ "package.json": USES_CLIENT });
   await refuses(/format of npm 6/);
   await refuses(/npm 9.2 cannot/, "npm_config_user_agent=npm/9.2.0");
   project.write({ "yarn.lock": "" });
@@ -243,7 +242,7 @@ test("switch says why it cannot work, and changes nothing", async (t) => {
 
 test("switch changes no file if it cannot write all, and keeps modes and links", async (t) => {
   const files = {
-    "shared/package.json": { dependencies: { "zkp-network": SPEC } },
+    "shared/package.json": USES_CLIENT,
     "package-lock.json": { packages: { "node_modules/snarkjs": { resolved: "old" } }, large: "x".repeat(2000) },
   };
   const project = projectWith(t, ["zkp-network"], files);
@@ -268,7 +267,7 @@ test("switch changes no file if it cannot write all, and keeps modes and links",
 
 test("switch writes in place a file that cannot be replaced", async (t) => {
   const project = projectWith(t, ["zkp-network"], {
-    "package.json": { dependencies: { "zkp-network": SPEC } },
+    "package.json": USES_CLIENT,
     "package-lock.json": { packages: { "node_modules/snarkjs": { resolved: "old" } } },
     // Linux answers like this for a file that is mounted into a container.
     "mounted.cjs": 'require("fs").renameSync = () => { throw Object.assign(new Error("busy"), { code: "EBUSY" }); };',
@@ -283,8 +282,7 @@ test("switch writes in place a file that cannot be replaced", async (t) => {
 const otherGroup = process.getuid() === 0 ? 1 : process.getgroups().find((group) => group !== process.getgid());
 
 test("switch keeps the group of a file", { skip: otherGroup === undefined && "the user has only one group" }, async (t) => {
-  const manifest = { dependencies: { "zkp-network": SPEC } };
-  const project = projectWith(t, ["zkp-network"], { "package.json": manifest, "yarn.lock": "" });
+  const project = projectWith(t, ["zkp-network"], { "package.json": USES_CLIENT, "yarn.lock": "" });
   chownSync(project.path("package.json"), process.getuid(), otherGroup);
   await project.run(`${zkpNetwork} switch`);
   assert.match(project.read("package.json"), /resolutions/);

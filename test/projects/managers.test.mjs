@@ -15,8 +15,8 @@ const isThorough = process.env.ZKP_MANAGERS === "all";
 const chosen = process.env.ZKP_MANAGERS ?? "npm-10 pnpm-12 yarn-4-pnp bun";
 const managers = isThorough ? Object.keys(MANAGERS) : chosen.split(" ");
 
-async function withLibraries() {
-  const registry = await startRegistry();
+async function withLibraries(t) {
+  const registry = await startRegistry(t);
   for (const version of ["0.5.0", "0.6.11", "0.7.5", "0.7.6"]) {
     registry.publish(
       { name: "snarkjs", version, bin: { snarkjs: "cli.js" }, dependencies: { plain: "^1.0.0" } },
@@ -61,7 +61,7 @@ async function assertReplaced(project, command, otherCurve) {
 }
 
 async function lockedProject(t, manager, files) {
-  const registry = await withLibraries();
+  const registry = await withLibraries(t);
   const project = new Project(t, manager, registry.url);
   project.write({ "application.js": APPLICATION, ...files });
   project.copyCircuit();
@@ -174,7 +174,7 @@ const notOurs = (versions) =>
     .sort();
 
 async function withOldVersions(t, manager) {
-  const registry = await startRegistry();
+  const registry = await startRegistry(t);
   const publish = (name, version) => registry.publish({ name, version }, { "index.js": `exports.version = "${name} ${version}";` });
   for (const version of ["0.1.20", "0.5.0", "0.6.11", "0.7.6"]) publish("snarkjs", version);
   publish("fork", "1.0.0");

@@ -1,10 +1,9 @@
 // A registry of npm packages on this machine, so that a test decides which versions exist.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { once } from "node:events";
-import { createServer } from "node:http";
 import { join } from "node:path";
 import { scratchFolder, writeFiles } from "../harness/files.mjs";
+import { serveHttpFor } from "../harness/network.mjs";
 
 function pack(files) {
   const folder = scratchFolder();
@@ -12,18 +11,16 @@ function pack(files) {
   return execFileSync("tar", ["-cz", "package"], { cwd: folder });
 }
 
-export async function startRegistry() {
+export async function startRegistry(t) {
   const answers = new Map(); // Each path has a tarball, or the description of a package.
   const unknown = new Set(); // These paths were asked for in vain.
-  const server = createServer((request, response) => {
+  const url = await serveHttpFor(t, (request, response) => {
     const path = decodeURIComponent(request.url.slice(1));
     const answer = answers.get(path);
     if (!answer) unknown.add(path);
     response.writeHead(answer ? 200 : 404, { "Content-Type": "application/json" });
     response.end(Buffer.isBuffer(answer) ? answer : JSON.stringify(answer ?? {}));
   });
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  const url = `http://127.0.0.1:${server.address().port}`;
 
   function publish(manifest, files) {
     const { name, version } = manifest;

@@ -4,7 +4,7 @@ import os
 import shutil
 
 import pytest
-from harness import TOP, attempt
+from harness import TOP, attempt, run
 
 
 @pytest.mark.parametrize("job", ["deploy", "interop", "interop --older", "chains", "guides", "dashboard", "wasm", "unit", "e2e", "images"])
@@ -24,8 +24,7 @@ def test_a_job_is_skipped_without_emscripten(job, tmp_path):
 
 @pytest.mark.parametrize("job", ["browsers", "projects git"])
 def test_a_job_that_compiles_is_also_skipped_with_finished_modules(job, tmp_path):
-    result = attempt(TOP / "scripts/ci", *job.split(), settings={"ZKP_EMXX": str(tmp_path / "em++"), "ZKP_WASM_DIR": str(tmp_path)})
-    assert result.returncode == 77, result.stdout + result.stderr
+    run(TOP / "scripts/ci", *job.split(), status=77, settings={"ZKP_EMXX": str(tmp_path / "em++"), "ZKP_WASM_DIR": str(tmp_path)})
 
 
 @pytest.mark.skipif(bool(shutil.which("em++")), reason="em++ is on the PATH, so nothing installs it")
@@ -39,7 +38,6 @@ def test_a_job_fails_if_the_installation_of_emscripten_does(tmp_path):
 
 
 def test_a_failure_shows_its_reason_even_if_many_tests_follow(tmp_path):
-    (tmp_path / "scripts").mkdir()
     shutil.copytree(TOP / "scripts/lib", tmp_path / "scripts/lib")
     report = "not ok 1 - early\n  ---\n  error: |-\n    ...\n    the reason\n" + "    a frame\n" * 50 + "  ...\n# a diagnostic\n"
     (tmp_path / "output").write_text(report + "ok 2 - hidden\n# hidden\nFAILED a_test.py::test_b\n" + "ok 3 - late\n" * 100)

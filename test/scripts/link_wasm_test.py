@@ -1,6 +1,6 @@
 """cmake/link-wasm, with a linker that joins its inputs and counts its runs."""
 
-from harness import TOP, attempt
+from harness import TOP, run
 
 LINKER = """#!/bin/sh
 [ "$1" = --version ] && exec cat ../version
@@ -22,8 +22,7 @@ def test_it_links_again_only_after_a_change(tmp_path):
         (build / "main.o").write_text(main)
         (build / "libwhole.a").write_text(library)
         arguments = [option, "main.o", f"-Wl,--whole-archive,{build}/libwhole.a", "-o", "out.cjs"]
-        linked = attempt(TOP / "cmake/link-wasm", build, linker, *arguments, cwd=build, settings={"XDG_CACHE_HOME": str(tmp_path)})
-        assert linked.returncode == 0, linked.stderr
+        run(TOP / "cmake/link-wasm", build, linker, *arguments, cwd=build, settings={"XDG_CACHE_HOME": str(tmp_path)})
         assert (build / "out.wasm").read_text() == main + library
         assert (build / "out.cjs").exists()
         return len((tmp_path / "runs").read_text())

@@ -1,16 +1,12 @@
 """scripts/lint/messages finds the usual ways to decide by the text of a message."""
 
-import subprocess
-from pathlib import Path
-
 import pytest
-
-LINT = Path(__file__).parents[2] / "scripts/lint/messages"
+from harness import TOP, attempt
 
 
 def lint(tmp_path, code):
     (tmp_path / "source").write_text(code + "\n")
-    return subprocess.run([LINT, tmp_path / "source"], capture_output=True, text=True, check=False)
+    return attempt(TOP / "scripts/lint/messages", tmp_path / "source")
 
 
 @pytest.mark.parametrize(

@@ -1,5 +1,4 @@
-import subprocess
-
+from harness import run
 from machine import MachineTest
 
 ECR = "123456789012.dkr.ecr.eu-west-1.amazonaws.com"
@@ -17,13 +16,8 @@ class PublishTest(MachineTest):
         self.program("npm", 'case $1 in config) echo https://npm.example/ ;; publish) cat "${NPM_CONFIG_USERCONFIG:-/dev/null}" ;; esac')
         self.write("CHANGELOG.md")
         self.write("build/packages/package/package.json", '{"name": "any"}')
-        subprocess.run(
-            "tar -cz package | tee zkp-network-1.0.0.tgz zkp-network-go-1.0.0.tar.gz >zkp-network-linux-x64-1.0.0.tgz; "
-            "sha256sum *.tgz >SHA256SUMS",
-            shell=True,
-            cwd=self.root / "build/packages",
-            check=True,
-        )
+        tarballs = "tar -cz package | tee zkp-network-1.0.0.tgz zkp-network-go-1.0.0.tar.gz >zkp-network-linux-x64-1.0.0.tgz"
+        run("sh", "-c", f"{tarballs}; sha256sum *.tgz >SHA256SUMS", cwd=self.root / "build/packages")
 
     def test_publishing_needs_neither_a_token_nor_a_registry_for_images(self):
         self.assertNotIn("_authToken", self.run_script("scripts/jobs/deploy/publish v1.0.0", NPM_TOKEN="", ZKP_REGISTRY=""))
@@ -59,7 +53,7 @@ class PublishTest(MachineTest):
     def test_the_crate_that_users_name_comes_last_and_none_is_published_twice(self):
         for name in ("zkp-network", "zkp-network-linux-x64", "zkp-network-windows-x64"):
             self.write(f"build/packages/{name}-1.0.0/Cargo.toml")
-            subprocess.run(["tar", "-czf", f"{name}-1.0.0.crate", f"{name}-1.0.0"], cwd=self.root / "build/packages", check=True)
+            run("tar", "-czf", f"{name}-1.0.0.crate", f"{name}-1.0.0", cwd=self.root / "build/packages")
         self.program("cargo", 'if [[ $1 == info ]]; then [[ $3 == *linux* ]]; else echo "from ${PWD##*/}" >>"$HOME/calls"; fi')
         self.run_script("scripts/jobs/deploy/publish v1.0.0 crates")
         self.assertEqual(self.calls("from"), ["from zkp-network-windows-x64-1.0.0", "from zkp-network-1.0.0"])
@@ -84,7 +78,7 @@ class PublishTest(MachineTest):
             self.run_script("scripts/jobs/deploy/publish v1.0.0")
         self.assertIn("deployments/helm/zkp-network --version 1.0.0 --app-version 1.0.0", self.calls("helm package")[0])
         self.assertIn("packages/zkp-network-chart-1.0.0.tgz", self.calls("gh release create")[0])
-        checked = subprocess.check_output(["sha256sum", "--check", "SHA256SUMS"], cwd=self.root / "build/packages", text=True)
+        checked = run("sha256sum", "--check", "SHA256SUMS", cwd=self.root / "build/packages")
         self.assertEqual(checked.splitlines(), [f"zkp-network-{name}1.0.0.tgz: OK" for name in ("", "linux-x64-", "chart-")])
 
     def test_nothing_is_published_if_the_chart_is_faulty(self):

@@ -36,15 +36,11 @@ class Contents(Stored):
     def begin(self, witness: Path) -> Any:
         return uploads.begin(self.api, witness.read_bytes(), kind="witness", circuit_type="vote")
 
-    def send(self, upload: Any, witness: Path, number: int) -> int:
-        part = witness.read_bytes()[number * upload["part_bytes"] :][: upload["part_bytes"]]
-        path = f"/api/v1/uploads/{upload['upload_id']}/parts/{number}"
-        return int(self.api.send("PUT", path, part, {"Content-Type": "application/octet-stream"})[0])
+    def send(self, upload: Any, witness: Path, parts: list[int] | None = None) -> str:
+        return str(uploads.send(self.api, upload, witness.read_bytes(), parts))
 
     def submit(self, witness: Path) -> str:
-        upload = self.begin(witness)
-        self.assertEqual({self.send(upload, witness, number) for number in upload["missing_parts"]}, {200})
-        return str(self.accepted({"circuit_type": "vote", "upload_id": upload["upload_id"]}))
+        return str(self.accepted({"circuit_type": "vote", "upload_id": self.send(self.begin(witness), witness)}))
 
     def expect_no_parts(self) -> None:
         wait_until("the parts are removed", lambda: self.sql("SELECT count(*) FROM artifact_uploads WHERE part_of IS NOT NULL") == "0")
@@ -85,7 +81,7 @@ class Contents(Stored):
 
         self.of_services.fault = in_turn((lambda exchange: exchange.command == "PUT", arrives_late))
         upload = self.begin(witness)
-        self.assertEqual(self.send(upload, witness, 0), 200)
+        self.send(upload, witness, [0])
         self.api.call("DELETE", f"/api/v1/uploads/{upload['upload_id']}")
         self.expect_no_parts()
         is_deleted.set()
@@ -106,7 +102,7 @@ class Contents(Stored):
 
         self.of_services.fault = holds_the_answer
         with ThreadPoolExecutor(1) as pool:
-            pool.submit(self.send, self.begin(witness), witness, 0)
+            pool.submit(self.send, self.begin(witness), witness, [0])
             wait_until("the object exists", stored.is_set)
             self.cluster("kill", "api-gateway")
         self.of_services.fault = works

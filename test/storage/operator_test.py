@@ -30,8 +30,7 @@ class Operator(Stored):
             self.restart(worker, **settings)
 
     def test_files_move_under_load_and_back(self) -> None:
-        self.cluster("up")
-        self.api = self.cluster.api()
+        self.up()
         names = ["first", "second", "third"]
         originals = {digest_of(file) for name in names for file in self.add(name, 17 * MIB)}
         self.completes(self.accepted(TINY))

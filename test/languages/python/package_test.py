@@ -13,14 +13,12 @@ import subprocess
 import sys
 import threading
 import types
-from pathlib import Path
 
 import pytest
-from harness import run
+from harness import TOP, run
 
 zkp_network = pytest.importorskip("zkp_network", reason="scripts/ci clients languages installs the wheel for these tests")
 
-TOP = Path(__file__).resolve().parents[3]
 DATA = TOP / "test/data"
 PRODUCT = (DATA / "product.wasm", DATA / "product.zkey")
 COUNT = [str(TOP / f"src/bindings/c/testdata/count.{kind}") for kind in ("wasm", "zkey")]
