@@ -28,10 +28,11 @@ endif()
 # The search for scalar operations that could be one vector operation takes up to a quarter of the compile time of field
 # arithmetic, whose carries leave it nothing to find. The kernels use vectors explicitly.
 add_compile_options(-fno-tree-slp-vectorize)
-# For code that does not calculate: all outside the prover, and these modules in it.
+# For code that does not calculate: nearly all outside the prover, and these modules.
 set(ZKP_QUICK -O1)
-set(ZKP_QUICK_MODULES prover/tools prover/tools/audit prover/tools/chains prover/tools/explain/sources prover/tools/per_curve
-  prover/tools/solidity)
+set(ZKP_QUICK_MODULES prover/engine prover/systems/groth16/system prover/tools prover/tools/audit prover/tools/chains prover/tools/explain
+  prover/tools/explain/sources prover/tools/per_curve prover/tools/setups prover/tools/solidity cluster/proofs/checking
+  cluster/proofs/proving)
 
 if(ZKP_STANDALONE)
   # No build type adds options. Each function has its own section, so that a linker can leave out what is never called.
