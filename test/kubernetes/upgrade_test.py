@@ -8,7 +8,7 @@ import subprocess
 
 import pytest
 from harness import ENVIRONMENT, TOP, run
-from kube import PATIENCE_S, REGISTRY, guide_block, measured, name_of, shell, until, without_new_pods
+from kube import PATIENCE_S, REGISTRY, guide_block, is_ready, measured, name_of, shell, until, without_new_pods
 from load import Load
 
 PROGRAMS = ("worker", "coordinator", "api-gateway")
@@ -26,7 +26,7 @@ def images():
 
 
 def has_crashed(pod):
-    return any(container["restartCount"] for container in (pod or {}).get("status", {}).get("containerStatuses", []))
+    return any(container["restartCount"] for container in (pod or {}).get("status", {}).get("initContainerStatuses", []))
 
 
 def expect_only(network, tag):
@@ -137,6 +137,8 @@ def test_scripts_deploy_takes_back_broken_images(network, staging):
     with Load(staging, "scripts/deploy takes back broken images"):
         done = deploy(network, "stuck", staging.key, "--rollout-s=60")
         assert done.returncode == 1 and re.search("pod worker-.* runs, but is not ready.*; new serves again", done.stdout)
+        # That worker ignores SIGTERM, so it would keep its share of the node for eleven minutes.
+        network.kubectl("delete", "pod", "--force", *(name_of(pod) for pod in network.pods("worker") if not is_ready(pod)))
         done = deploy(network, "no-worker", staging.key)
         assert done.returncode == 1 and re.search("zkp-worker:no-worker.*; new serves again", done.stdout)
         for tag in ("broken", "broken-later"):
