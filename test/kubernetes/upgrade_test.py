@@ -167,7 +167,7 @@ def test_scripts_deploy_is_killed_after_each_change_and_repeated(network, stagin
         done, changes = deploy_with_kills(network, "broken-later", staging.key, tmp_path / "back", '"type": "OnDelete"')
         assert done.returncode == 1 and "new serves again" in done.stdout and changes
         expect_only(network, "new")
-    for tag, last_change in {"next": "deployment/api-gateway", "later": "--force"}.items():
+    for tag, last_change in {"next": "deployment/api-gateway", "later": "delete pods api-gateway"}.items():
         with Load(staging, f"scripts/deploy to {tag} is killed after each change", may_pause=tag == "later"):
             done, changes = deploy_with_kills(network, tag, staging.key, tmp_path / tag, " (create|set|patch|delete (pods|replicasets)) ")
             assert done.returncode == 0 and last_change in changes.splitlines()[-1]
