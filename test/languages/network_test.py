@@ -247,6 +247,11 @@ def test_wrong_arguments_are_not_sent(drive, proxy, action, arguments, reason):
     assert proxy.requests == []
 
 
+@pytest.mark.parametrize("ending", ["/#/tasks", "/?a=1", "99999"])
+def test_a_url_with_a_wrong_ending_is_refused(drive, proxy, ending):
+    assert drive.error("full_prove", url=proxy.url + ending)["reason"] == "wrong_arguments"
+
+
 def test_plain_http_is_only_for_loopback(drive, proxy):
     """This address is not one of loopback, but Linux takes it for this machine, so a broken check would reach the proxy."""
     assert drive.error("full_prove", url=proxy.url.replace("127.0.0.1", "0.0.0.0"))["reason"] == "wrong_arguments"

@@ -16,6 +16,7 @@ import (
 	"net/url"
 	"os"
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -74,8 +75,9 @@ func NewClient(config Config) (*Client, error) {
 	// A redirect could send the inputs to another server.
 	c.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
 	parts, err := url.Parse(c.url)
-	if err != nil || (parts.Scheme != "http" && parts.Scheme != "https") || parts.Hostname() == "" || parts.User != nil {
-		return nil, wrongArgument("the URL must begin with https:// or http://, and a host")
+	if err != nil || (parts.Scheme != "http" && parts.Scheme != "https") || parts.Hostname() == "" || parts.User != nil ||
+		strings.ContainsAny(c.url, "?#") || !isPort(parts.Port()) {
+		return nil, wrongArgument("want a URL like https://HOST:PORT/PATH, or with http://, and without a user, ? or #")
 	}
 	address, _ := netip.ParseAddr(parts.Hostname())
 	if parts.Scheme == "http" && !config.AllowHTTP && parts.Hostname() != "localhost" && !address.IsLoopback() {
@@ -170,4 +172,9 @@ func circuitPath(circuit string) (string, error) {
 
 func wrongArgument(format string, arguments ...any) error {
 	return &zkp.Error{Code: zkp.CodeInvalidArgument, Reason: zkp.ReasonWrongArguments, Message: fmt.Sprintf(format, arguments...)}
+}
+
+func isPort(digits string) bool {
+	_, err := strconv.ParseUint("0"+digits, 10, 16)
+	return err == nil
 }

@@ -163,6 +163,9 @@ test("sends nothing to other machines without encryption", () => {
   for (const url of ["http://127.0.0.1.proofs.example", "http://127.proofs.example", "http://localhost.proofs.example"]) {
     assert.throws(() => new Client({ url }), { code: "invalid_argument" });
   }
+  for (const url of ["localhost:8080", "127.0.0.1:8080", "https://a:99999", "https://u:secret@a", "https://a/#/tasks", "https://a?"]) {
+    assert.throws(() => new Client({ url }), { reason: "wrong_arguments", message: /^(?!.*secret)/ });
+  }
   for (const url of ["https://proofs.example", "http://localhost:8080", "http://127.0.0.1:8080", "http://[::1]:8080"]) {
     new Client({ url });
   }

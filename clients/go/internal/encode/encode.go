@@ -68,7 +68,7 @@ func Text(content []byte) (json.RawMessage, error) {
 	var syntax *json.SyntaxError
 	if errors.As(json.Unmarshal(content, &text), &syntax) {
 		line := 1 + bytes.Count(content[:syntax.Offset], []byte("\n"))
-		return nil, wrongInput(fmt.Sprintf("inputs: want uncompressed JSON, but line %d is not valid", line))
+		return nil, wrongInput(fmt.Sprintf("inputs: want plain JSON in UTF-8, but line %d is not valid", line))
 	}
 	return text, nil
 }

@@ -39,13 +39,25 @@ export const randomKey = (): string => Array.from(crypto.getRandomValues(new Uin
 export const JSON_HEADERS = { "Content-Type": "application/json" };
 export const withJson = (value: unknown) => ({ body: JSON.stringify(value), headers: JSON_HEADERS });
 
+/** Its error does not repeat the URL, which may have a password. */
+function parseUrl(text: string): URL {
+  try {
+    const url = new URL(text, globalThis.location?.href.replace(/[?#].*/, ""));
+    if (/^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname) return url;
+  } catch {
+    // It is no URL at all.
+  }
+  const message = "want a URL like https://HOST:PORT/PATH, or with http://, and without a user, ? or #";
+  throw new ZkpError("invalid_argument", message, { reason: "wrong_arguments" });
+}
+
 /** Sends requests to the HTTP API. */
 export class Gateway {
   readonly url: string;
   private readonly key: Connection["key"];
 
   constructor({ url, key, allowHttp }: Connection) {
-    const { href, protocol, hostname } = new URL(url, globalThis.location?.href);
+    const { href, protocol, hostname } = parseUrl(url);
     if (protocol === "http:" && !allowHttp && !/^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname)) {
       const reason = `everybody between here and ${hostname} could read the inputs`;
       throw new ZkpError("invalid_argument", `${reason}: use https://, or allowHttp if the network is encrypted`);

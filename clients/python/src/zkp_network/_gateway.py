@@ -83,9 +83,14 @@ def _error_of(response: requests.Response, is_submission: bool) -> ZkpError:
 
 class Gateway:
     def __init__(self, url: str, api_key: str | None, allow_http: bool, retries: int, session: requests.Session | None) -> None:
-        parts = urlsplit(url)
-        if parts.scheme not in ("http", "https") or not parts.hostname or "@" in parts.netloc or "\\" in url:
-            raise make_error("invalid_argument", "the URL must begin with https:// or http://, and a host", "wrong_arguments")
+        try:
+            parts = urlsplit(url)
+            is_valid = parts.scheme in ("http", "https") and parts.port != 0 and "@" not in parts.netloc and not set(url) & set("\\?#")
+        except ValueError:
+            is_valid = False
+        if not is_valid or not parts.hostname:
+            message = "want a URL like https://HOST:PORT/PATH, or with http://, and without a user, ? or #"
+            raise make_error("invalid_argument", message, "wrong_arguments")
         is_local = _is_this_machine(parts.hostname)
         if parts.scheme == "http" and not is_local and not allow_http:
             message = f"others could read the inputs on their way to {parts.hostname}: use https://"

@@ -40,7 +40,7 @@ def _json_text(inputs: Inputs) -> str:
         json.loads(text, parse_int=str)
     except ValueError as error:
         line = getattr(error, "lineno", 1)
-        raise wrong_input(f"inputs: want uncompressed JSON, but line {line} is not valid") from None
+        raise wrong_input(f"inputs: want plain JSON in UTF-8, but line {line} is not valid") from None
     return text
 
 

@@ -16,6 +16,8 @@ const PAUSES_MS: [u64; 6] = [100, 300, 1000, 2000, 4000, 8000];
 const IDEMPOTENCY_KEY: &str = "Idempotency-Key";
 const MAX_PAUSE: Duration = Duration::from_secs(60);
 const PASSING_STATUSES: [u16; 5] = [408, 429, 502, 503, 504];
+const WANTED_URL: &str =
+    "want a URL like https://HOST:PORT/PATH, or with http://, and without a user, ? or #";
 
 /// How to reach the gateway of a network. The default is for `zkp dev`.
 pub struct Config {
@@ -95,12 +97,9 @@ impl Gateway {
     pub fn new(config: Config) -> Result<Self> {
         let url = Url::parse(&config.url)
             .ok()
-            .filter(|url| {
-                matches!(url.scheme(), "http" | "https") && !url.authority().contains('@')
-            })
-            .ok_or_else(|| {
-                wrong_argument("the URL must begin with https:// or http://, and a host")
-            })?;
+            .filter(|url| matches!(url.scheme(), "http" | "https"))
+            .filter(|url| !url.authority().contains('@') && !config.url.contains(['?', '#']))
+            .ok_or_else(|| wrong_argument(WANTED_URL))?;
         let host = url.host_str().unwrap_or_default();
         let is_local = host
             .trim_matches(['[', ']'])

@@ -304,7 +304,7 @@ fn json_of(content: &[u8]) -> Result<Box<RawValue>> {
     };
     serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(|error| {
         let message =
-            format!("inputs: want uncompressed JSON, but line {} is not valid", error.line());
+            format!("inputs: want plain JSON in UTF-8, but line {} is not valid", error.line());
         Error::invalid(Reason::WrongInput, Some("inputs"), message)
     })
 }
