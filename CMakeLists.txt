@@ -1,5 +1,5 @@
 # Without options, this builds the libraries of the prover, with GCC or Clang. The presets add the network and the tests.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 project(zkp-network VERSION 0.1.0 LANGUAGES C CXX)
 
 option(ZKP_NETWORK "Build all programs, as the project does: with Clang 19, and warnings as errors" OFF)
@@ -20,7 +20,7 @@ endif()
 if(ZKP_NETWORK AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   message(FATAL_ERROR "The network needs Clang (decision 1 in docs/decisions): cmake --preset release")
 endif()
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)

@@ -1,6 +1,6 @@
 # Writes the commit to OUTPUT, as C++. An unchanged file stays as it is, so that nothing is compiled again.
 # In images, which have no repository, ZKP_REVISION is the commit.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 set(revision "$ENV{ZKP_REVISION}")
 if(EMSCRIPTEN)
   set(revision "")  # its linker generates all code, which would take a minute after each commit

@@ -1,6 +1,6 @@
 # Touches the empty file STAMP if a file below PATHS has changed since the last call. It compares the times of the last change
 # of status, which the kernel sets and no program can keep.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 3.25...4.4)
 set(existing)
 foreach(path ${PATHS})
   if(EXISTS ${path})

@@ -40,7 +40,7 @@ readme_for_registry() {
 # archive FILE FOLDER NAME ...: packs these entries of the folder as a .tar.gz or a .zip.
 archive() {
   if [[ $1 == *.zip ]]; then
-    (cd "$2" && find "${@:3}" -exec touch "--date=@$SOURCE_DATE_EPOCH" {} + && /usr/bin/python3 -m zipfile --create "$1" "${@:3}")
+    (cd "$2" && find "${@:3}" -exec touch "--date=@$SOURCE_DATE_EPOCH" {} + && python3 -m zipfile --create "$1" "${@:3}")
   else
     tar -C "$2" --owner=0 --group=0 --numeric-owner --sort=name "--mtime=@$SOURCE_DATE_EPOCH" -czf "$1" "${@:3}"
   fi

@@ -29,6 +29,9 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - run: scripts/run --once
+      - run: apt-get install -y --no-install-recommends bzip2 ca-certificates git zstd
+      - uses: ./.github/actions/prepare
+        with: {cache: readme}
       - run: scripts/test
 
   quality:
@@ -128,9 +131,13 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97  # v7.0.0
+        with: {python-version-file: .python-version}
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
+        with: {node-version: 26}
       - run: npm ci --prefix test/interop
         if: matrix.job == 'e2e'
-      - run: sudo apt-get update && sudo apt-get install -y python3-pytest python3-pytest-timeout python3-pytest-xdist
+      - run: pip install --requirement test/requirements.txt
       - run: scripts/ci ${{ matrix.job }} --docker
 
   performance:
@@ -178,6 +185,8 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: images, path: build}
       - run: scripts/ci images --load build/images.tar
+      - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97  # v7.0.0
+        with: {python-version-file: .python-version}
       - uses: aws-actions/configure-aws-credentials@e6de054238d6b7531b4efff3b6587d9aade6a06c  # v6.2.3
         if: vars.ZKP_AWS_ROLE != ''
         with:

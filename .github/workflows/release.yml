@@ -47,18 +47,18 @@ jobs:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: packages, path: build/packages}
       - uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97  # v7.0.0
-        with: {python-version: "3.12"}
+        with: {python-version-file: .python-version}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
-        with: {node-version: 22}
+        with: {node-version: 26}
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
         with: {go-version: stable, cache: false}
-      - run: python -m pip install pytest pytest-timeout pytest-xdist && npm ci --prefix test/interop --ignore-scripts
+      - run: python -m pip install --requirement test/requirements.txt && npm ci --prefix test/interop --ignore-scripts
       - run: python test/systems/run
       - name: The same on Alpine, which has musl
         if: runner.os == 'Linux'
         run: |
-          docker run --rm --volume "$PWD:/src" --workdir /src rust:alpine sh -ec '
-            apk add go musl-dev nodejs npm py3-pip py3-pytest py3-pytest-timeout py3-pytest-xdist
+          docker run --rm --volume "$PWD:/src" --workdir /src alpine:edge sh -ec '
+            apk add cargo go musl-dev nodejs-current npm py3-pip py3-pytest py3-pytest-timeout py3-pytest-xdist
             python3 test/systems/run'
 
   # Without a cache, so that the images get today's security updates.
@@ -108,7 +108,7 @@ jobs:
         if: vars.ZKP_REGISTRY != ''
         with: {pattern: images-*, merge-multiple: true, path: build/images}
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020  # v7.0.0
-        with: {node-version: ^24.5}  # trusted publishing needs npm 11.5.1
+        with: {node-version: 26}
       - run: |
           scripts/ci deploy publish "$GITHUB_REF_NAME" chart
           install -D -t build/python build/packages/zkp_network-*

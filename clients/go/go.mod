@@ -1,3 +1,3 @@
 module github.com/zkp-network/zkp-network/clients/go
 
-go 1.22
+go 1.27

@@ -1,5 +1,5 @@
 # Puts libzkp and the licences into the wheel. It compiles the library, unless ZKP_PREFIX names an installation that has one.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(zkp-network-python LANGUAGES NONE)
 
 add_custom_target(zkp_python)

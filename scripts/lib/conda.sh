@@ -25,9 +25,8 @@ use_program() {
   PATH=$conda_folder/$folder/bin:$PATH
 }
 
-use_new_node() { use_program nodejs=22 20.19 node --version; }
-use_rust() { use_program rust=1.95 1.95 cargo --version; }
+use_rust() { use_program rust=1.100 1.100 cargo --version; }
 use_go() {
-  use_program go-nocgo=1.26 1.26 go version
+  use_program go-nocgo=1.27 1.27 go version
   export CGO_ENABLED=1 CC=${CC:-gcc} # conda-forge's Go has other defaults
 }

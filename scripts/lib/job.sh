@@ -5,6 +5,7 @@ cd "$top" || exit 1
 logs=$top/build/ci
 mkdir -p "$logs"
 source scripts/lib/conda.sh
+PATH=$top/build/python/bin:$PATH
 
 say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
 
@@ -116,13 +117,6 @@ build_client() (
   if [[ -e $addon ]]; then install --compare "$addon" clients/js/dist/; fi
 ) 9>build/client.lock
 
-# Vite needs a newer Node than Debian 12 has. With the older one, npm has also left out Vite's native code.
-use_vite() {
-  use_new_node
-  (cd clients/js && node --input-type=module --eval 'import "vite"' 2>/dev/null) ||
-    quietly client-npm npm ci --prefix clients/js --include=dev --no-audit --no-fund
-}
-
 # targets PRESET PATTERN: the names of the preset's targets that match.
 targets() {
   in_build "$1" cmake --build --preset "$1" --target help | grep -oE "^$2:" | tr -d :
@@ -140,10 +134,10 @@ node_test_counts() {
 sources() { git ls-files --cached --others --exclude-standard "$@"; }
 
 # run_pytest NAME ARGUMENT ...: pytest with these arguments. `-n 3` runs three tests at a time, which pays if they mostly wait.
-# PYTEST_LAUNCHER names a program that takes the command as its arguments, and runs it. PYTEST_PYTHON replaces the system's Python.
+# PYTEST_LAUNCHER names a program that takes the command as its arguments, and runs it.
 run_pytest() {
   local name=$1 status=0
-  quietly "$name" "${PYTEST_LAUNCHER:-env}" "${PYTEST_PYTHON:-/usr/bin/python3}" -B -m pytest "${@:2}" || status=$?
+  quietly "$name" "${PYTEST_LAUNCHER:-env}" python3 -B -m pytest "${@:2}" || status=$?
   grep -E '^(SKIPPED|MEASURED): ' "$logs/$name.log" || true
   say "$name: $(grep -E '^[0-9]+ tests ran' "$logs/$name.log")"
   return "$status"

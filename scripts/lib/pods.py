@@ -114,7 +114,7 @@ class Workload:
     is_observed: bool
 
     @staticmethod
-    def among(manifest: Object, objects: list[Object]) -> "Workload":
+    def among(manifest: Object, objects: list[Object]) -> Workload:
         """`objects` has the pods and the ReplicaSets. Those of other workloads may match the same selector."""
 
         def owned_by(owners: list[Object]) -> list[Object]:

@@ -78,8 +78,8 @@ std::vector<std::string> lines_of(const Error& error) {
     const std::string line = names_place ? detail : pointer + ": " + detail;
     const bool is_named_file =
         error.names_file && pointer == std::string("/") + name_of(error.subject);
-    if (lines.front().find(is_named_file ? detail : line) != std::string::npos) continue;
-    if (line.find(lines.front()) != std::string::npos) {
+    if (lines.front().contains(is_named_file ? detail : line)) continue;
+    if (line.contains(lines.front())) {
       lines.front() = line;  // The line contains the message, and adds the place.
     } else {
       lines.push_back("  " + line);

@@ -46,7 +46,7 @@ base::Status check_length(const Record& record, base::ByteView value) {
   if (record.announcement() == nullptr || std::ranges::count(kHashBytes, value.size()) > 0)
     return {};
   const std::string& name = record.announcement()->as<Announcement>()->beacon;
-  if (name.find("hash") == std::string::npos) return {};
+  if (!name.contains("hash")) return {};
   return base::Error{base::ErrorCode::invalid_argument,
                      fmt::format("--beacon: want {}, but no usual hash has {} digits. Copy it "
                                  "whole, with its leading zeros, or give --any-length",

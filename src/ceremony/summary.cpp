@@ -17,7 +17,7 @@ std::string as_markdown_text(std::string_view text) {
   std::string escaped;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const bool could_stress = text[i] == '_' && !(is_letter(i - 1) && is_letter(i + 1));
-    const bool is_special = could_stress || kSpecial.find(text[i]) != std::string_view::npos;
+    const bool is_special = could_stress || kSpecial.contains(text[i]);
     escaped += is_special ? fmt::format("&#{};", int{text[i]}) : std::string(1, text[i]);
   }
   return escaped;

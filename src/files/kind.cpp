@@ -73,13 +73,12 @@ bool is_text(std::string_view head) {
 bool is_only_a_word(std::string_view head, Kind kind) {
   const bool has_letters = kind == Kind::ptau || kind == Kind::zkey || kind == Kind::r1cs ||
                            kind == Kind::wtns || kind == Kind::zkey_chunk;
-  return has_letters && head.size() >= 8 && head.find('\0') == std::string_view::npos &&
-         is_text(head);
+  return has_letters && head.size() >= 8 && !head.contains('\0') && is_text(head);
 }
 
 Kind kind_of_text(std::string_view head) {
   head.remove_prefix(std::min(head.find_first_not_of(" \t\r\n"), head.size()));
-  const auto has = [&](std::string_view word) { return head.find(word) != std::string_view::npos; };
+  const auto has = [&](std::string_view word) { return head.contains(word); };
   if (head.starts_with('{') || head.starts_with('[')) return Kind::json;
   if (head.starts_with('<') && !head.starts_with("<<")) return Kind::web_page;
   if (has("pragma solidity")) return Kind::solidity;

@@ -15,7 +15,7 @@ TEST(ForeignKind, ClaimsNothingAboutRandomBytes) {
     random.fill(bytes);
     bytes[0] = static_cast<std::uint8_t>("{[<"[size % 3]);
     const Kind kind = kind_of(bytes);
-    EXPECT_TRUE(describe(kind).find("unknown") != std::string_view::npos) << size << describe(kind);
+    EXPECT_TRUE(describe(kind).contains("unknown")) << size << describe(kind);
     EXPECT_EQ(kind_of(base::Bytes(size)), Kind::unknown) << size;
   }
 }

@@ -14,7 +14,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   ZKP_ASSERT(texts.empty() != file.starts_with(statement::kReferenceStart));
   std::string joined;
   for (const std::string_view text : texts) {
-    ZKP_ASSERT(text.find(statement::kReferenceStart) == std::string_view::npos);
+    ZKP_ASSERT(!text.contains(statement::kReferenceStart));
     joined.append(statement::kReferenceStart).append(text);
   }
   ZKP_ASSERT(file.starts_with(joined));

@@ -31,16 +31,16 @@ class Real:
     by_errors: Polynomial  # That variable is its error. This form shows that a remainder is small.
 
     @staticmethod
-    def of(value: Polynomial | Number) -> "Real":
+    def of(value: Polynomial | Number) -> Real:
         return Real(polynomial(value), polynomial(value))
 
-    def __add__(self, other: "Real") -> "Real":
+    def __add__(self, other: Real) -> Real:
         return Real(self.by_results + other.by_results, self.by_errors + other.by_errors)
 
-    def __sub__(self, other: "Real") -> "Real":
+    def __sub__(self, other: Real) -> Real:
         return Real(self.by_results - other.by_results, self.by_errors - other.by_errors)
 
-    def __mul__(self, other: "Real") -> "Real":
+    def __mul__(self, other: Real) -> Real:
         return Real(self.by_results * other.by_results, self.by_errors * other.by_errors)
 
     def interval(self) -> tuple[Number, Number]:

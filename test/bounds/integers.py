@@ -20,7 +20,7 @@ class NotProved(Exception):
 class Variable:
     low: int
     high: int
-    definition: "Polynomial | None"  # in variables that have none
+    definition: Polynomial | None  # in variables that have none
     number: int = field(default_factory=count().__next__)
 
 

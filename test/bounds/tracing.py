@@ -75,6 +75,6 @@ def trace(curve: str, backend: str, folder: Path, fault: tuple[str, str, str] | 
     vectors = VECTORS.get("avx512f" if "__AVX512F__" in macros else backend, "avx2fma/vectors.h")
     options += [f'-DTRACE_VECTORS="prover/math/kernels/{vectors}"']
     options += [f"-I{path}" for path in (folder, HERE, SOURCE)]
-    subprocess.run(["clang++-19", "-std=c++20", *options, HERE / "trace.cpp", "-o", program], check=True)
+    subprocess.run(["clang++-19", "-std=c++23", *options, HERE / "trace.cpp", "-o", program], check=True)
     lines = subprocess.run([program], check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines()
     return [Trace(**json.loads(line)) for line in lines]

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 
 import { top } from "../harness/files.mjs";
-import { assertSnarkjsAccepts, whyNoVite } from "../harness/programs.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
 import { PRODUCT, project, startSite, write } from "./project.mjs";
 
 export const tools = createRequire(join(top, "clients/js/package.json"));
@@ -65,7 +65,7 @@ export async function testBundlers(test, browser) {
   write({ "application/index.html": page, "application/main.js": APPLICATION, "application/worker.js": WORKER });
 
   for (const [name, build] of Object.entries(BUILDS)) {
-    await test(`${name} builds an application that proves`, { skip: name === "vite" && whyNoVite }, async (t) => {
+    await test(`${name} builds an application that proves`, async (t) => {
       const folder = join(root, "out", name);
       await build(folder);
       const site = await startSite(t, { "/in/a/folder/": folder, "/": folder });
@@ -81,7 +81,7 @@ export async function testBundlers(test, browser) {
     });
   }
 
-  await test("an application proves on Vite's server for development", { skip: whyNoVite }, async (t) => {
+  await test("an application proves on Vite's server for development", async (t) => {
     const server = await (await loadVite()).createServer({ ...vite, server: { host: "127.0.0.1", port: 0, hmr: false } });
     t.after(() => server.close());
     await server.listen();

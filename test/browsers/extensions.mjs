@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 
 import { recipe } from "../frameworks/manual.mjs";
 import { testdata } from "../harness/files.mjs";
-import { assertSnarkjsAccepts, whyNoVite } from "../harness/programs.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
 import { Browser } from "./browser.mjs";
 import { loadVite, tools } from "./bundlers.mjs";
 import { PRODUCT, project, startSite, write } from "./project.mjs";
@@ -39,7 +39,7 @@ export async function testExtensions(test, { kind }) {
   write({ "extension/background.js": recipe("// background.js").replace('"snarkjs"', '"zkp-network"') + OPEN_PAGE });
 
   for (const [name, build] of Object.entries(BUILDS)) {
-    await test(`a service worker from ${name} proves`, { skip: name === "vite" && whyNoVite }, async (t) => {
+    await test(`a service worker from ${name} proves`, async (t) => {
       const out = `extension/${name.replaceAll(" ", "-")}`;
       await build(join(project, out));
       for (const file of ["product.wasm", "product.zkey"]) cpSync(testdata(file), join(project, out, file));

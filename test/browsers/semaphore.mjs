@@ -4,7 +4,7 @@ import { cpSync, existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
-import { assertSnarkjsAccepts, whyNoVite } from "../harness/programs.mjs";
+import { assertSnarkjsAccepts } from "../harness/programs.mjs";
 import { loadVite, tools } from "./bundlers.mjs";
 import { libraries, project, published, startSite, write } from "./project.mjs";
 
@@ -71,8 +71,7 @@ function unpack({ points: p, merkleTreeRoot, nullifier, message, scope }) {
 
 export async function testSemaphore(test, browser) {
   for (const name of Object.keys(BUILDS)) {
-    const skip = name === "vite" && whyNoVite;
-    await test(`Semaphore's library, bundled by ${name}, proves without snarkjs, which accepts the proof`, { skip }, async (t) => {
+    await test(`Semaphore's library, bundled by ${name}, proves without snarkjs, which accepts the proof`, async (t) => {
       const site = await startSite(t, { "/": await bundle(name) });
       await browser.open(site.put("/index.html", `<!doctype html><script type="module" src="main.js"></script>${browser.tag}`));
       const artifacts = { wasm: `/published/semaphore-${DEPTH}.wasm`, zkey: `/published/semaphore-${DEPTH}.zkey` };

@@ -29,4 +29,4 @@ for job; do
 done
 
 if [[ $cluster == processes ]]; then scripts/cluster up; fi # builds the programs, unless ZKP_BIN_DIR is set
-exec /usr/bin/python3 -B -m pytest "--cluster=$cluster" "${files[@]}"
+PATH=$PWD/build/python/bin:$PATH exec python3 -B -m pytest "--cluster=$cluster" "${files[@]}"

@@ -4,7 +4,7 @@ FROM debian:bookworm-slim AS builder
 RUN apt-get update && apt-get install -y --no-install-recommends g++ libc6-dev linux-libc-dev && \
     rm -rf /var/lib/apt/lists/*
 COPY attempts.h attempts.cpp preload.cpp /src/test/escape/
-RUN g++ -std=c++20 -shared -fPIC -I /src -o /zkp-escape.so /src/test/escape/attempts.cpp /src/test/escape/preload.cpp
+RUN g++ -std=c++23 -shared -fPIC -I /src -o /zkp-escape.so /src/test/escape/attempts.cpp /src/test/escape/preload.cpp
 
 FROM zkp-worker:${TAG}
 COPY --from=builder /zkp-escape.so /usr/local/lib/

@@ -50,7 +50,3 @@ export async function assertSnarkjsAccepts({ proof, publicSignals }, key = testd
   const points = typeof key === "string" ? jsonIn(key) : key;
   assert.equal(await interop("snarkjs")[points.protocol].verify(points, publicSignals, proof), true, "snarkjs refuses the proof");
 }
-
-const [major, minor] = process.versions.node.split(".").map(Number);
-const viteRuns = major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
-export const whyNoVite = !viteRuns && "Vite needs Node 20.19 or 22.12";

@@ -45,7 +45,7 @@ def flood(address, key, request, has_begun, is_over, results):
                 response = connection.getresponse()
                 response.read()
                 statuses[response.status] += 1
-            except (OSError, http.client.HTTPException):
+            except OSError, http.client.HTTPException:
                 statuses[0] += 1
                 connection.close()
 

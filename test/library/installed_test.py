@@ -49,7 +49,7 @@ def warnings_of_prover(prefix, witness="witness.wtns"):
     return done.stderr
 
 
-@pytest.mark.parametrize("compiler", ["gcc -xc -std=c99", "clang-19 -xc -std=c99", "g++ -xc++ -std=c++11", "clang++-19 -xc++ -std=c++20"])
+@pytest.mark.parametrize("compiler", ["gcc -xc -std=c99", "clang-19 -xc -std=c99", "g++ -xc++ -std=c++11", "clang++-19 -xc++ -std=c++23"])
 def test_the_headers_compile_twice(prefix, compiler):
     for header in HEADERS["zkp"] + HEADERS["rapidsnark"]:
         run(*compiler.split(), *STRICT, "-fsyntax-only", f"-I{prefix}/include", "-", input=f"#include <{header}>\n" * 2)

@@ -30,7 +30,7 @@ class Backend(Server):
     """Keeps the spans that it gets as OTLP's JSON. Each span gains the attributes of its resource."""
 
     class Receiver(Handler):
-        server: "Backend"
+        server: Backend
 
         def do_POST(self) -> None:
             request = json.loads(self.read_body())

@@ -91,7 +91,7 @@ def test_libzkp_works_in_any_folder(tmp_path):
 
 
 def test_the_wheel():
-    run("/usr/bin/python3", "-m", "venv", "python")
+    run("python3", "-m", "venv", "python")
     run("python/bin/pip", "install", package(f"zkp_network-*manylinux*_{platform.machine()}.whl"))
     prove = 'import zkp_network; print(*zkp_network.prove("product.zkey", "product.wtns").public_signals)'
     assert run("python/bin/python", "-c", prove) == "178\n"

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Measures repeated proofs from inputs in C, Python, Go and Rust in turn, and the memory of many small proofs.
 
     test/perf/languages.py FOLDER [--rounds 21] [--peer NAME=COMMAND ...]

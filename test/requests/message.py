@@ -44,7 +44,7 @@ class Message:
     sent_share: float = 1  # of the body
 
     @staticmethod
-    def of(request: requests.PreparedRequest) -> "Message":
+    def of(request: requests.PreparedRequest) -> Message:
         body = request.body.encode() if isinstance(request.body, str) else request.body or b""
         headers = [header for header in request.headers.items() if header[0] != "Content-Length"]
         return Message(request.method, request.path_url, headers, body)
@@ -66,13 +66,13 @@ class Message:
                 connection.sendall(self.to_bytes(host))
                 if self.is_damaged:
                     connection.shutdown(socket.SHUT_WR)  # Otherwise the server could wait for more.
-            except (BrokenPipeError, ConnectionResetError):
+            except BrokenPipeError, ConnectionResetError:
                 pass  # The server has answered early.
             try:
                 answer = http.client.HTTPResponse(connection, method=self.method)
                 answer.begin()
                 content = b"" if answer.headers.get_content_type() == "text/event-stream" else answer.read()
-            except (http.client.BadStatusLine, ConnectionResetError):
+            except http.client.BadStatusLine, ConnectionResetError:
                 return None
         headers = {name: answer.headers.get_all(name) for name in answer.headers}
         return schemathesis.Response(answer.status, headers, content, request, elapsed=0, verify=False)

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 top = pathlib.Path(__file__).resolve().parents[2]
-harmless = "awk bash cat chmod cksum date dirname echo env grep gzip jq mkdir mktemp mv rm sed sha256sum tail tar tee true uname xargs"
+harmless = "awk bash cat chmod cksum date dirname echo env grep gzip jq mkdir mktemp mv rm sed sha256sum sort tail tar tee true uname xargs"
 
 
 class MachineTest(unittest.TestCase):

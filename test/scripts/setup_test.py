@@ -35,12 +35,11 @@ class SetupTest(MachineTest):
         self.write("clients/js/package-lock.json")
 
     def test_a_group_has_only_what_it_needs(self):
-        some = {"clang-19", "nodejs", "postgresql", "chromium", "prometheus", "qemu-user-static", "cppcheck"}
+        some = {"clang-19", "jq", "postgresql", "chromium", "prometheus", "qemu-user-static", "cppcheck"}
         self.assertEqual(self.listed("build") & some, {"clang-19"})
         self.assertEqual(self.listed("--build-only"), self.listed("build"))
-        self.assertEqual(self.listed("package") & some, {"clang-19", "nodejs"})
-        self.assertEqual(self.listed("test") & some, {"clang-19", "nodejs", "postgresql"})
-        self.assertEqual(self.listed("--debian-only") & some, some - {"nodejs"})
+        self.assertEqual(self.listed("package") & some, {"clang-19", "jq"})
+        self.assertEqual(self.listed("test") & some, {"clang-19", "jq", "postgresql"})
         self.assertLess(some, self.listed(""))
 
     def test_each_release_has_its_names(self):
@@ -85,15 +84,19 @@ class SetupTest(MachineTest):
         self.assertEqual(self.calls(("sudo", "apt")), [])
 
     def test_the_users_node_gets_its_packages_once_for_each_version(self):
-        for version, times in [("v18.19.1", 1), ("v18.19.1", 0), ("v24.5.0", 1)]:
+        for version, times in [("v26.1.0", 1), ("v26.1.0", 0), ("v28.5.0", 1)]:
             self.add_node(version)
             self.run_script("scripts/setup package")
             self.assertEqual(len(self.calls("npm ci")), times)
-        self.assertFalse({"nodejs", "npm"} & set(self.installed()))
 
-    def test_an_old_node_is_named(self):
-        self.add_node("v16.20.2")
-        self.assertRegex(self.run_script("scripts/setup package", 1), "Node 18 or later.*v16.20.2")
+    def test_a_missing_or_old_program_is_named_before_anything_is_installed(self):
+        self.assertRegex(self.run_script("scripts/setup package", 1), "node 26 or later.*none.*nodejs=26")
+        self.add_node("v24.20.2")
+        self.assertRegex(self.run_script("scripts/setup package", 1), "node 26 or later.*24.20.2")
+        self.write(".python-version", "3.15\n")
+        self.program("python3", "echo Python 3.9.2")
+        self.assertRegex(self.run_script("scripts/setup bounds", 1), "python3 3.15 or later.*3.9.2")
+        self.assertEqual(self.installed(), [])
 
     def test_other_systems_hear_what_is_missing_and_another_way(self):
         self.assertRegex(self.run_script("scripts/run", 1, UNKNOWN="clang-19"), "(?s)not find: clang-19\n.*docker compose")

@@ -39,7 +39,7 @@ class Key:
     secret: str
 
     @staticmethod
-    def of_file(file: Path) -> "Key":
+    def of_file(file: Path) -> Key:
         """Reads a file like ~/.aws/credentials."""
         profiles = configparser.ConfigParser()
         profiles.read_string(file.read_text())
@@ -81,7 +81,7 @@ class Signed:
 
 class Exchange(Handler):
     protocol_version = "HTTP/1.1"
-    server: "ExpiringStorage"
+    server: ExpiringStorage
 
     def serve(self) -> None:
         self.body = self.read_body()

@@ -11,7 +11,7 @@ from harness.server import Handler, Server
 
 class Exchange(Handler):
     protocol_version = "HTTP/1.1"
-    server: "FaultyProxy"
+    server: FaultyProxy
 
     def serve(self) -> None:
         self.body = self.read_body()

@@ -92,7 +92,7 @@ def check_proof(output):
 
 
 def test_pip(machine):
-    machine.prepare(registries.for_pip(machine.folder / "pypi"), "python3-venv")
+    machine.prepare(registries.for_pip(machine.folder / "pypi"), "ca-certificates", sys.base_prefix)
     machine("python3" if IN_CONTAINERS else sys.executable, "-m", "venv", "venv")
     python = "venv/Scripts/python.exe" if TARGET.exe else "venv/bin/python"
     machine(python, "-m", "pip", "install", "zkp-network", measured="pip install")
@@ -109,7 +109,8 @@ def test_npm(machine):
     (machine.project / "prove.mjs").write_text(example + ending)
     (machine.project / "package.json").write_text("{}")
     with registries.for_npm() as settings:
-        machine.prepare({**settings, "npm_config_cache": str(machine.folder / "cache")}, "nodejs npm")
+        node = Path(run("node", "--print", "process.execPath").strip()).parents[1]
+        machine.prepare({**settings, "npm_config_cache": str(machine.folder / "cache")}, "libatomic1", node)
         machine("npm", "install", "zkp-network", measured="npm install")
     is_valid, place, proof = machine("node", "prove.mjs").split()
     assert (is_valid, place) == ("true", "native")

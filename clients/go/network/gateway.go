@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/tls"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -53,7 +52,7 @@ func (d detail) String() string { return d.Pointer + ": " + d.Detail }
 // call sends a request, and repeats it after transient failures. Each request may be repeated,
 // because it has an idempotency key.
 func (c *Client) call(ctx context.Context, r request, answer any) error {
-	r.idempotencyKey = cmp.Or(r.idempotencyKey, randomKey())
+	r.idempotencyKey = cmp.Or(r.idempotencyKey, rand.Text())
 	for attempt := 0; ctx.Err() == nil; attempt++ {
 		retryAfter, err := c.send(ctx, r, answer)
 		if err == nil {
@@ -78,14 +77,6 @@ func (c *Client) call(ctx context.Context, r request, answer any) error {
 	return encode.Cancellation(ctx)
 }
 
-func randomKey() string {
-	random := make([]byte, 16)
-	if _, err := rand.Read(random); err != nil {
-		panic(err) // From Go 1.24 on, the standard library itself ends the program here.
-	}
-	return hex.EncodeToString(random)
-}
-
 // isForAnother reports whether a proxy has mixed up two answers. A gateway repeats the
 // Idempotency-Key of each request, and an answer about a task names that.
 func (r request) isForAnother(response *http.Response, members map[string]json.RawMessage) bool {
@@ -96,8 +87,8 @@ func (r request) isForAnother(response *http.Response, members map[string]json.R
 func isPassing(err *zkp.Error) bool {
 	switch err.Status {
 	case 0:
-		var untrusted *tls.CertificateVerificationError
-		return !errors.As(err.Cause, &untrusted)
+		_, untrusted := errors.AsType[*tls.CertificateVerificationError](err.Cause)
+		return !untrusted
 	case http.StatusRequestTimeout, http.StatusTooManyRequests,
 		http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
 		return true
@@ -107,7 +98,7 @@ func isPassing(err *zkp.Error) bool {
 
 // discard tries once to delete something that would otherwise run to its end or expire.
 func (c *Client) discard(ctx context.Context, path string) {
-	r := request{method: http.MethodDelete, path: path, idempotencyKey: randomKey(), timeout: cleanupTimeout}
+	r := request{method: http.MethodDelete, path: path, idempotencyKey: rand.Text(), timeout: cleanupTimeout}
 	_, _ = c.send(context.WithoutCancel(ctx), r, new(struct{}))
 }
 

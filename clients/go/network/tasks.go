@@ -3,6 +3,7 @@ package network
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"io"
@@ -177,7 +178,7 @@ func (c *Client) submitWitness(ctx context.Context, s *submission, witness io.Re
 }
 
 func newSubmission(circuit string, options []Option) *submission {
-	s := &submission{Circuit: circuit, Options: map[string]int{}, Labels: map[string]string{}, key: randomKey()}
+	s := &submission{Circuit: circuit, Options: map[string]int{}, Labels: map[string]string{}, key: rand.Text()}
 	s.reducesInputs = encode.ReducesInputs()
 	for _, option := range options {
 		option(s)
@@ -223,8 +224,7 @@ func (c *Client) wait(ctx context.Context, t task, s *submission) (*Result, erro
 	}()
 	for t.Status == "pending" || t.Status == "assigned" || t.Status == "running" {
 		progress(zkp.StageProof, t.Progress)
-		var failure *zkp.Error
-		if errors.As(c.call(ctx, request{method: http.MethodGet, path: path + query, member: "task_id", taskID: t.ID}, &t), &failure) {
+		if failure, ok := errors.AsType[*zkp.Error](c.call(ctx, request{method: http.MethodGet, path: path + query, member: "task_id", taskID: t.ID}, &t)); ok {
 			// After a failure of the gateway, a call with the same idempotency key can still get the proof.
 			isAbandoned = ctx.Err() != nil
 			failure.TaskID = t.ID

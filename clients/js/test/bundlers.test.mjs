@@ -10,7 +10,6 @@ import { build as esbuild } from "esbuild";
 import webpack from "webpack";
 
 import { scratchFolder, top, writeFiles } from "../../../test/harness/files.mjs";
-import { whyNoVite } from "../../../test/harness/programs.mjs";
 import { withAddon, withWasm } from "./native.mjs";
 import { product } from "./product.mjs";
 
@@ -80,8 +79,7 @@ const withoutWasm = ["--require", join(folder, "without_wasm.cjs")];
 
 for (const [name, build] of Object.entries(builds)) {
   const inBrowser = name.endsWith("browsers");
-  const skip = name.startsWith("vite") && whyNoVite;
-  test(name, { skip }, async (t) => {
+  test(name, async (t) => {
     const bundle = await build();
     const place = inBrowser || withAddon.skip ? "nowhere" : "native";
     assert.equal(run([...withoutWasm, bundle]), place);

@@ -4,16 +4,13 @@ import { dirname, join, sep } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import typescript from "typescript";
-
 const source = fileURLToPath(new URL("../src", import.meta.url));
 const modules = readdirSync(source, { recursive: true }).filter((name) => name.endsWith(".ts"));
 
 const importsOf = (name) =>
-  typescript
-    .preProcessFile(readFileSync(join(source, name), "utf8"))
-    .importedFiles.filter(({ fileName }) => /^\..*\.js$/.test(fileName))
-    .map(({ fileName }) => join(dirname(name), fileName.replace(/js$/, "ts")));
+  [...readFileSync(join(source, name), "utf8").matchAll(/\b(?:from |import |import\()"(\.[^"]*)\.js"/g)].map(([, path]) =>
+    join(dirname(name), `${path}.ts`),
+  );
 
 test("no module imports itself through others, not even for types", () => {
   const checked = new Set();

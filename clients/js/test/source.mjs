@@ -1,5 +1,4 @@
 import { strict as assert } from "node:assert";
-import { webcrypto } from "node:crypto";
 import { readFileSync, symlinkSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -9,8 +8,6 @@ import { build } from "esbuild";
 import { bytesOf, scratchFolder, toWtns } from "../../../test/harness/files.mjs";
 import { addonPath } from "./native.mjs";
 import { product } from "./product.mjs";
-
-globalThis.crypto ??= webcrypto; // for Node 18, as src/node/index.ts does
 
 const folder = fileURLToPath(new URL("../src", import.meta.url));
 

@@ -1,7 +1,6 @@
 // How the build for browsers gets and keeps its files. Node has no Worker, so the module runs in this thread, as in a
 // service worker. test/browsers has real browsers.
 import assert from "node:assert/strict";
-import { webcrypto } from "node:crypto";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,8 +12,6 @@ import { jsonIn, testdata } from "../../../test/harness/files.mjs";
 import { serveHttp } from "../../../test/harness/network.mjs";
 import { dist, withWasm } from "./native.mjs";
 import { product } from "./product.mjs";
-
-globalThis.crypto ??= webcrypto; // Node 18
 
 const json = (name) => jsonIn(testdata(name));
 const verificationKey = json("verification_key.json");

@@ -67,9 +67,7 @@ const char* cause_at(std::string_view text, std::size_t at) {
   if (rest[0] == '\0') return "want UTF-8 without NUL bytes";
   if (rest.starts_with("//") || rest.starts_with("/*") || rest[0] == '#') {
     // Source code and Markdown begin like this too.
-    const auto has = [&](std::string_view part) {
-      return rest.find(part) != std::string_view::npos;
-    };
+    const auto has = [&](std::string_view part) { return rest.contains(part); };
     const bool is_start = before.find_first_not_of(kSpaces) == std::string_view::npos;
     if (is_start && !has("\":") && !has("\n{") && !has("\n[") && !rest.starts_with("/*"))
       return "want JSON, got text of an unknown kind";

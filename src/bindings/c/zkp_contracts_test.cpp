@@ -54,8 +54,7 @@ TEST(ExportFor, TakesAKeyOrAProofOrBoth) {
     Outcome outcome = finish(zkp_export_for(target, key_json, key.size(), proof_json, proof.size(),
                                             signals, 5, &out.pointer),
                              out);
-    EXPECT_EQ(bytes_of(out).find("\"proof\"") != std::string::npos,
-              outcome == ZKP_OK && proof_json != nullptr);
+    EXPECT_EQ(bytes_of(out).contains("\"proof\""), outcome == ZKP_OK && proof_json != nullptr);
     return outcome;
   };
   EXPECT_EQ(outcome_of("sui", key.data(), proof.data(), "[178]"), ZKP_OK);

@@ -208,7 +208,7 @@ TEST_F(Prepared, ACacheRevealsItsReferenceAndNoWitnessThatWasProved) {
   for (const auto& references : {std::vector<std::string>(), std::vector<std::string>{kMadeUp}}) {
     ASSERT_EQ(prepare_with(references, program), ZKP_OK);
     const std::string cache = export_cache(key).bytes;
-    EXPECT_EQ(cache.find(kMadeUpBytes) == std::string::npos, references.empty());
+    EXPECT_EQ(!cache.contains(kMadeUpBytes), references.empty());
     for (const std::string& form : forms) EXPECT_EQ(cache.find(form), std::string::npos);
     ASSERT_EQ(full_prove(key, program, kSecret), ZKP_OK);
   }

@@ -112,7 +112,7 @@ std::string CallArguments::path(std::size_t index) {
   const auto bytes = text(index);
   if (!bytes) return {};
   std::string name(bytes->data(), bytes->size());
-  if (name.find('\0') != std::string::npos) refuse("a path cannot contain a zero byte");
+  if (name.contains('\0')) refuse("a path cannot contain a zero byte");
   return name;
 }
 

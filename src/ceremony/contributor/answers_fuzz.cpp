@@ -8,7 +8,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   using namespace zkp;
   const std::string_view text = base::as_text({data, size});
   const auto link = ceremony::contributor::CeremonyLink::parse(text);
-  ZKP_ASSERT(!link.ok() || (link->url.find('#') == std::string::npos &&
+  ZKP_ASSERT(!link.ok() || (!link->url.contains('#') &&
                             (link->token.empty() || ceremony::is_token(link->token))));
   const auto json = base::parse_json(text);
   if (!json.ok()) return 0;

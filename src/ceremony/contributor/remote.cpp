@@ -36,9 +36,7 @@ base::Error error_of(const io::HttpResponse& response, const std::string& url) {
 
 }  // namespace
 
-bool CeremonyLink::is_link(std::string_view text) {
-  return text.find("://") != std::string_view::npos;
-}
+bool CeremonyLink::is_link(std::string_view text) { return text.contains("://"); }
 
 base::Result<CeremonyLink> CeremonyLink::parse(std::string_view text) {
   constexpr std::string_view kAround = " \t\r\n<>\"'()";
@@ -50,7 +48,7 @@ base::Result<CeremonyLink> CeremonyLink::parse(std::string_view text) {
   }
   CeremonyLink link;
   // Some mail programs write the # as %23.
-  const std::size_t mark = text.find(text.find('#') != std::string_view::npos ? "#" : "%23");
+  const std::size_t mark = text.find(text.contains('#') ? "#" : "%23");
   if (mark != std::string_view::npos) {
     const std::string_view rest = text.substr(mark + (text[mark] == '#' ? 1 : 3));
     link.token = rest.substr(0, rest.find_last_not_of(".,;!") + 1);
@@ -71,7 +69,7 @@ base::Result<CeremonyLink> CeremonyLink::parse(std::string_view text) {
 base::Result<RemoteCeremony> RemoteCeremony::open(const std::string& url,
                                                   std::vector<std::string> headers) {
   for (const std::string& header : headers) {
-    if (header.find(':') != std::string::npos && !base::has_control_characters(header)) continue;
+    if (header.contains(':') && !base::has_control_characters(header)) continue;
     return base::Error{ErrorCode::invalid_argument,
                        "--header: want one line of the form \"Name: value\""};
   }

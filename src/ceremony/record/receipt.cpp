@@ -184,9 +184,8 @@ class Comparer {
 
 base::Result<TurnReceipt> TurnReceipt::parse(std::string_view text) {
   if (!has_json(text)) {
-    TurnReceipt receipt{
-        .hashes = find_hashes(text),
-        .is_of_contributor = text.find("](record.jsonl)") == std::string_view::npos};
+    TurnReceipt receipt{.hashes = find_hashes(text),
+                        .is_of_contributor = !text.contains("](record.jsonl)")};
     if (receipt.hashes.empty()) return no_receipt();
     return receipt;
   }

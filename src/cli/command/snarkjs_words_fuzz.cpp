@@ -11,6 +11,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   std::vector<std::string> words;
   for (std::string word; std::getline(line, word, ' ');) words.push_back(word);
   for (const std::string& option : zkp::cli::translate_snarkjs(words).ignored)
-    ZKP_ASSERT(option.find('=') == std::string::npos);
+    ZKP_ASSERT(!option.contains('='));
   return 0;
 }

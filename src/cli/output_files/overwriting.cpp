@@ -37,10 +37,8 @@ bool is_precious(Kind kind) {
 bool holds_verification_key(const std::string& path) {
   const auto file = files::UserFile::open(path, Kind::json);
   // The JSON of a proving key has vk_delta_2 too, but it begins with the sizes of its numbers.
-  if (!file.ok() ||
-      file->text().substr(0, files::kHeadBytes).find("\"n8q\"") != std::string_view::npos)
-    return false;
-  return file->text().find("\"vk_delta_2\"") != std::string_view::npos;
+  if (!file.ok() || file->text().substr(0, files::kHeadBytes).contains("\"n8q\"")) return false;
+  return file->text().contains("\"vk_delta_2\"");
 }
 
 base::Error not_replaced(const Output& output, std::string_view what) {

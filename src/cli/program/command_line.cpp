@@ -54,7 +54,7 @@ std::vector<std::string> names_in(const CLI::App& command, bool options) {
 
 // Returns the text after the first `begin`, up to the next `end` if there is one.
 std::string between(const std::string& text, std::string_view begin, std::string_view end = {}) {
-  if (text.find(begin) == std::string::npos) return "";
+  if (!text.contains(begin)) return "";
   const std::string rest = text.substr(text.find(begin) + begin.size());
   return end.empty() ? rest : rest.substr(0, rest.find(end));
 }
@@ -103,7 +103,7 @@ std::string without_notation(const CLI::App& command, const std::string& message
   if (rest.starts_with(": At Most 1 ")) return name + " can be given only once";
   if (rest.starts_with(": 1 required ")) return name + " needs a value";
   const std::string allowed = allowed_values(*option);
-  if (allowed.empty() || rest.find(" not in ") == std::string::npos) return message;
+  if (allowed.empty() || !rest.contains(" not in ")) return message;
   const bool is_range = allowed.starts_with("from");
   return fmt::format("{}: want {}{}, got '{}'", name, is_range ? "a number " : "", allowed,
                      printable(between(rest, is_range ? ": Value " : ": ", " not in ")));
@@ -286,7 +286,7 @@ std::optional<CLI::ParseError> find_inline_json(const CLI::App& program,
     if (!is_json && !may_be_input(*place.command, option, value)) continue;
     if (option != nullptr && std::ranges::count(kFreeTexts, option->get_single_name()) > 0)
       continue;
-    if (option != nullptr && value.starts_with('[') && value.find("]:") != std::string::npos)
+    if (option != nullptr && value.starts_with('[') && value.contains("]:"))
       continue;  // This is an IPv6 address.
     return InlineJson(fmt::format("{}. Inputs can also come from standard input, with the path -",
                                   base::kInlineJson));

@@ -75,7 +75,7 @@ base::Status start_logging(const LogSettings& settings, const std::string& compo
 bool is_loopback(std::string_view address) {
   const std::optional<base::HostPort> parsed = base::parse_host_port(address, 0);
   if (!parsed) return false;
-  const bool is_ipv6 = parsed->host.find(':') != std::string::npos;
+  const bool is_ipv6 = parsed->host.contains(':');
   return base::is_loopback_host(is_ipv6 ? "[" + parsed->host + "]" : parsed->host);
 }
 

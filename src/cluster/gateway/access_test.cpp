@@ -51,7 +51,7 @@ Needs described_needs() {
     const std::size_t begin = line.find(role);
     const std::size_t end = line.find(']');
     Need& need = needs[operation];
-    need.takes_tokens = line.find("browserToken") != std::string::npos;
+    need.takes_tokens = line.contains("browserToken");
     if (begin == std::string::npos) continue;
     need.role = line.substr(begin + role.size(), end - begin - role.size());
   }
@@ -154,7 +154,7 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
     const bool is_upload = path.starts_with("/api/v1/uploads");
     EXPECT_TRUE(store_->uploads().add(upload).ok());  // An earlier request may have deleted it.
     EXPECT_TRUE(store_->webhooks().add(webhook, {}).ok());
-    const bool is_built_in = path.find("{sizes}") != std::string::npos;
+    const bool is_built_in = path.contains("{sizes}");
     for (const auto& [parameter, value] :
          std::map<std::string, std::string>{{"{id}", is_upload ? upload.id.to_string() : task},
                                             {"{type}", is_built_in ? "test" : "vote"},
@@ -174,11 +174,9 @@ TEST_F(AccessTest, EachOperationIsServedToItsRolesOnly) {
   const auto is_private = [](const std::string& operation) {
     if (operation == "POST /api/v1/verify") return true;
     if (operation == "PUT /api/v1/circuits/{type}") return false;  // Each project has its own.
-    return operation.find("{sizes}") == std::string::npos &&
-           (operation.find("{id}") != std::string::npos ||
-            operation.find("_id}") != std::string::npos ||
-            operation.find("{type}") != std::string::npos ||
-            operation.find("{digest}") != std::string::npos);
+    return !operation.contains("{sizes}") &&
+           (operation.contains("{id}") || operation.contains("_id}") ||
+            operation.contains("{type}") || operation.contains("{digest}"));
   };
   const auto expected = [&](const std::string& operation, const Need& need, const Sender& sender) {
     if (need.role.empty()) return "served";

@@ -513,8 +513,7 @@ class HttpGateway final : public Gateway {
   }
 
   http::Awaitable<Reply> root(const Request& request) {
-    const bool browser =
-        request.header("Accept").value_or("").find("text/html") != std::string_view::npos;
+    const bool browser = request.header("Accept").value_or("").contains("text/html");
     if (browser) {
       auto page =
           embedded_file(dashboard_files(), "index.html", request, http::Scripts::javascript);

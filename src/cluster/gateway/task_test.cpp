@@ -160,7 +160,7 @@ TEST_F(TaskTest, WaitsForTheRequestedTime) {
   for (const char* wait : {"", "30", "s", "ms", "-1s", "1.5s", "61s", "60001ms", "1m",
                            "99999999999999999999s", " 1s"}) {
     std::string query = std::string("?wait=") + wait;
-    if (query.find(' ') != std::string::npos) query = "?wait=%201s";
+    if (query.contains(' ')) query = "?wait=%201s";
     EXPECT_EQ(client.get(path_of(id) + query).status, 400U) << wait;
   }
 }

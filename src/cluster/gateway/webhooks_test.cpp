@@ -28,7 +28,7 @@ struct Delivery {
     base::Sha256Digest code{};
     HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), base::as_bytes(content).data(),
          content.size(), code.data(), nullptr);
-    return (" " + signatures + " ").find(" v1," + base::to_base64(code) + " ") != std::string::npos;
+    return (" " + signatures + " ").contains(" v1," + base::to_base64(code) + " ");
   }
 };
 

@@ -144,7 +144,7 @@ base::Result<Webhook> read_webhook(const Row& row) {
                       .labels = task::label_lines(task::labels_from_text(row.text(5)))};
   for (const auto status :
        {task::Status::completed, task::Status::failed, task::Status::cancelled}) {
-    if (row.text(3).find(name_of(status)) != std::string::npos) filter.statuses.insert(status);
+    if (row.text(3).contains(name_of(status))) filter.statuses.insert(status);
   }
   return Webhook{
       .id = row.text(0),

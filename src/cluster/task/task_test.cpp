@@ -21,7 +21,7 @@ TEST(TaskId, ContainsTimeVersionAndVariant) {
   base::SeededRandom random(1);
   const std::string text = TaskId::make(base::from_unix_ms(0x017f22e279b0), random).to_string();
   EXPECT_EQ(text.substr(0, 15), "017f22e2-79b0-7");
-  EXPECT_EQ(std::string("89ab").find(text[19]) != std::string::npos, true) << text;
+  EXPECT_EQ(std::string("89ab").contains(text[19]), true) << text;
 }
 
 TEST(TaskId, SortsByTheTimeOfSubmission) {

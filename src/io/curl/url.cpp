@@ -27,7 +27,7 @@ base::Status check_spelling(std::string_view text) {
     return bad_url("without a fragment");
   std::string_view authority = std::string_view(lower).substr(lower.find("//") + 2);
   authority = authority.substr(0, authority.find_first_of("/?"));
-  if (authority.find('@') != std::string_view::npos) return bad_url("without user and password");
+  if (authority.contains('@')) return bad_url("without user and password");
   if (authority.empty() || authority.ends_with(':') ||
       authority.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_.:[]") !=
           std::string_view::npos) {

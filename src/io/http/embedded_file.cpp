@@ -32,7 +32,7 @@ base::Result<Response> embedded_file(std::span<const EmbeddedFile> files, std::s
       '"' + base::digest_name(base::sha256(base::as_bytes(file->content))) + '"';
   Response response{.content_type = content_type_of(name)};
   // A proxy that compresses the file writes W/ before the tag.
-  if (request.header("If-None-Match").value_or("").find(tag) != std::string_view::npos) {
+  if (request.header("If-None-Match").value_or("").contains(tag)) {
     response.status = 304;
   } else {
     response.body = file->content;

@@ -24,7 +24,7 @@ bool is_boundary(std::string_view text) {
   return !text.empty() && text.size() <= kMaxCharacters && text.back() != ' ' &&
          std::ranges::all_of(text, [](char c) {
            return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                  std::string_view("0123456789'()+_,-./:=? ").find(c) != std::string_view::npos;
+                  std::string_view("0123456789'()+_,-./:=? ").contains(c);
          });
 }
 

@@ -62,7 +62,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string received = exchange(base::as_text({data, size}));
   ZKP_ASSERT(received.empty() || received.starts_with("HTTP/1."));
   // A response can repeat text of the request, but not its line ends. So this is a status line.
-  ZKP_ASSERT(received.find("HTTP/1.1 500 Internal Server Error\r\n") == std::string::npos);
+  ZKP_ASSERT(!received.contains("HTTP/1.1 500 Internal Server Error\r\n"));
   return 0;
 }
 

@@ -37,7 +37,7 @@ bool Address::seems_virtual_host() const {
     return host.ends_with(domain) &&
            std::ranges::count(host, '.') - std::ranges::count(domain, '.') + 1 >= labels;
   };
-  return host.find(".s3.") != std::string::npos || host.find(".s3-") != std::string::npos ||
+  return host.contains(".s3.") || host.contains(".s3-") ||
          has_labels_before(".storage.googleapis.com", 1) ||
          has_labels_before(".r2.cloudflarestorage.com", 2) ||
          has_labels_before(".digitaloceanspaces.com", 2);

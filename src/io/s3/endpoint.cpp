@@ -36,7 +36,7 @@ base::Result<std::shared_ptr<Endpoint>> Endpoint::open(Options options) {
             base::MappedFile::open(options.ca_file.empty() ? base::trusted_cas().file
                                                            : options.ca_file));
     cas = base::to_string(file.bytes());
-    if (cas.find("-----BEGIN") == std::string::npos) {
+    if (!cas.contains("-----BEGIN")) {
       return base::Error{base::ErrorCode::invalid_argument,
                          "the file with the CAs has no certificate in the format PEM"};
     }

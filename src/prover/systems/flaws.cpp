@@ -36,8 +36,7 @@ const char* name_of(Kind kind) {
 
 bool mentions_flaw(std::string_view text) {
   // By text: these phrases must never change, because contracts that users exported contain them.
-  return text.find(" can forge proofs") != std::string_view::npos ||
-         text.find(" so proofs do not hide ") != std::string_view::npos;
+  return text.contains(" can forge proofs") || text.contains(" so proofs do not hide ");
 }
 
 Flaw known_secret_flaw(Phase phase, Kind kind, std::string_view cause) {

@@ -1,6 +1,6 @@
 module example.test/driver
 
-go 1.22
+go 1.27
 
 require github.com/zkp-network/zkp-network/clients/go v0.0.0
 

@@ -1,6 +1,6 @@
 # A project that builds the libraries from the commit REVISION of the git repository REPOSITORY, which must change none of its
 # settings. EXAMPLE is the program of the guide.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(fetched C CXX)
 include(FetchContent)
 

@@ -1,5 +1,5 @@
 # A project that finds the installed libraries. EXAMPLE is the program of the guide. It is a project in C, unless WITH_CXX is on.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(installed C)
 
 find_package(zkp REQUIRED)

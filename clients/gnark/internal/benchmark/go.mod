@@ -1,7 +1,7 @@
 // This module has the newest tested gnark, which the accelerator itself must not require.
 module github.com/zkp-network/zkp-network/clients/gnark/internal/benchmark
 
-go 1.25.7
+go 1.27
 
 require (
 	github.com/consensys/gnark v0.16.3

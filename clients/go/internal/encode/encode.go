@@ -65,8 +65,7 @@ func Text(content []byte) (json.RawMessage, error) {
 	}
 	content = bytes.TrimPrefix(content, []byte("\ufeff"))
 	var text json.RawMessage
-	var syntax *json.SyntaxError
-	if errors.As(json.Unmarshal(content, &text), &syntax) {
+	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(content, &text)); ok {
 		line := 1 + bytes.Count(content[:syntax.Offset], []byte("\n"))
 		return nil, wrongInput(fmt.Sprintf("inputs: want plain JSON in UTF-8, but line %d is not valid", line))
 	}

@@ -1,11 +1,8 @@
-import { webcrypto } from "node:crypto";
-
 import { usePlatform } from "../base/platform.js";
 import { useLenders } from "../snarkjs/curve/global_curve.js";
 import { lenders } from "./ffjavascript.js";
 import { node } from "./platform.js";
 
-globalThis.crypto ??= webcrypto as Crypto; // Node 18
 usePlatform(node);
 useLenders(lenders);
 export * from "../api.js";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import fs from "node:fs";
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
 import { ZkpError } from "../base/errors.js";
@@ -22,8 +22,7 @@ export const node: Platform = {
   pathOf: (url) => fileURLToPath(url),
   async open(file) {
     const { size } = await stat(file); // its error names the file
-    // openAsBlob() does not read it yet. Node 18 lacks that function.
-    const blob = await (fs.openAsBlob?.(file) ?? new Blob([(await readFile(file)) as BlobPart]));
+    const blob = await fs.openAsBlob(file); // It does not read the file yet.
     if (blob.size < size) throw new ZkpError("too_large", `${file} has ${size} bytes, too many for this version of Node`);
     return blob;
   },

@@ -65,7 +65,7 @@ function fileIn(options: PrepareOptions, name: "r1cs" | "wasm" | "cache" | "save
   try {
     return file === undefined ? undefined : artifactOf(file);
   } catch (error) {
-    throw new TypeError(`${name}: ${(error as Error).message}`);
+    throw new TypeError(`${name}: ${(error as Error).message}`, { cause: error });
   }
 }
 

@@ -1,21 +1,17 @@
 """The connections to a gateway. requests is imported at the first request, because it imports ssl, which gevent must patch before."""
 
-from __future__ import annotations
-
 import os
-from typing import TYPE_CHECKING, Any
+from typing import Any
+lazy import ssl
+
+lazy import requests
 
 from ._forks import PerProcess
-
-if TYPE_CHECKING:
-    import requests
 
 _OWNER = "_zkp_network_process"  # This attribute of a user's session names the process that has opened its connections.
 
 
 def _new_session() -> requests.Session:
-    import requests
-
     return requests.Session()
 
 
@@ -26,8 +22,6 @@ def _close_connections(session: requests.Session) -> None:
 
 
 def is_untrusted(error: BaseException | None) -> bool:
-    import ssl
-
     return error is not None and (isinstance(error, ssl.SSLCertVerificationError) or is_untrusted(error.__context__))
 
 
@@ -38,11 +32,9 @@ class Connections:
         self._given, self._own, self._api_key, self._is_local = session, PerProcess(_new_session), api_key, is_local
 
     def send(self, method: str, url: str, request: dict[str, Any]) -> requests.Response:
-        from requests.utils import select_proxy
-
         session = self._session()
         # requests prefers the environment to a session's CA and proxy, but not to those of a request.
-        proxy = "" if self._is_local else select_proxy(url, session.proxies)
+        proxy = "" if self._is_local else requests.utils.select_proxy(url, session.proxies)
         proxies = None if proxy is None else dict.fromkeys(("http", "https", "all"), proxy)
         # A redirect could send the inputs to another server.
         return session.request(method, url, auth=self._authorize, allow_redirects=False, proxies=proxies, verify=session.verify, **request)

@@ -1,12 +1,10 @@
 """Proofs and keys in the forms that contracts take."""
 
-from __future__ import annotations
-
 import json
 import warnings
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any, Callable
+from typing import Any
 
 from ._errors import ZkpWarning, refuse_key
 from ._library import bytes_of, call

@@ -1,20 +1,16 @@
 """Turns the package's blocking calls into coroutines of asyncio."""
 
-from __future__ import annotations
-
 import collections
 import contextvars
 import os
 import threading
-from collections.abc import Mapping
-from typing import Any, Callable, TypeVar
+from collections.abc import Callable, Mapping
+from typing import Any
 
 from . import _threads
 from ._forks import PerProcess
 from ._stop import Stop, timed_out
 from ._values import Progress, encode_inputs
-
-T = TypeVar("T")
 
 
 class _Workers:
@@ -53,11 +49,7 @@ class _Workers:
 
 
 # Nothing else limits how many coroutines a server starts. Each proof needs memory, and each call of a network a connection.
-def _count_cores() -> int:
-    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-
-
-PROVERS = PerProcess(lambda: _Workers(max(4, _count_cores())))
+PROVERS = PerProcess(lambda: _Workers(max(4, os.process_cpu_count() or 1)))
 CALLERS = PerProcess(lambda: _Workers(256))
 
 
@@ -68,7 +60,7 @@ def _frozen(argument: object) -> object:
     return bytes(argument) if isinstance(argument, (bytearray, memoryview)) else argument
 
 
-async def in_thread(
+async def in_thread[T](
     pool: PerProcess[_Workers], call: Callable[..., T], *arguments: object, on_progress: Progress | None, timeout: float | None
 ) -> T:
     """Runs a call that takes `on_progress`, `cancel` and `timeout`. Progress is reported in the awaiting task.
@@ -105,7 +97,7 @@ async def in_thread(
             kind, value = await events.get()
             if kind == "progress" and on_progress:
                 on_progress(*value)
-    except (Exception, asyncio.CancelledError):
+    except Exception, asyncio.CancelledError:
         cancel.set()
         while kind == "progress" and not workers.withdraw(run):
             kind, _ = await events.get()

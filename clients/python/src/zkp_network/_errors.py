@@ -1,7 +1,5 @@
 """The errors and warnings of the package."""
 
-from __future__ import annotations
-
 
 class ZkpError(Exception):
     """A failure in this process or on a network. Its message contains no value of an input or a witness.

@@ -1,10 +1,8 @@
 """Keeps libzkp from calling back while Python exits. Python would kill the daemon thread that does, which aborts the process."""
 
-from __future__ import annotations
-
 import atexit
 import threading
-from typing import Callable
+from collections.abc import Callable
 
 from ._forks import PerProcess
 

@@ -1,14 +1,10 @@
 """State that the child of a fork must not share with its parent."""
 
-from __future__ import annotations
-
 import os
-from typing import Callable, Generic, TypeVar
-
-T = TypeVar("T")
+from collections.abc import Callable
 
 
-class PerProcess(Generic[T]):
+class PerProcess[T]:
     """Holds a value for each process, and makes it at the first use. It goes by the process id, because uWSGI skips Python's fork hooks."""
 
     def __init__(self, make: Callable[[], T]) -> None:

@@ -1,7 +1,5 @@
 """Sends requests to the HTTP API of a network, and repeats them after transient failures."""
 
-from __future__ import annotations
-
 import contextlib
 import contextvars
 import ipaddress
@@ -10,16 +8,15 @@ import threading
 import uuid
 import warnings
 from concurrent.futures import Future, wait
-from typing import TYPE_CHECKING, Any
+from typing import Any
 from urllib.parse import urlsplit
+
+lazy import requests
 
 from . import _exit
 from ._connections import Connections, is_untrusted
 from ._errors import LostCursorError, ZkpError, ZkpWarning, make_error
 from ._stop import Stop
-
-if TYPE_CHECKING:
-    import requests
 
 _PAUSES_SECONDS = (0.1, 0.3, 1.0, 2.0, 4.0, 8.0)
 _MAX_PAUSE_SECONDS = 60
@@ -107,14 +104,12 @@ class Gateway:
 
         With `outlasts_outages`, the retries never end. They then include the status 404 from a proxy that has no gateway.
         """
-        from requests import RequestException
-
         headers = {"Idempotency-Key": str(uuid.uuid4()), **request.pop("headers", {})}
         for attempt in itertools.count():
             pause = _PAUSES_SECONDS[min(attempt, len(_PAUSES_SECONDS) - 1)]
             try:
                 response = self._send_until_stopped(method, path, stop, {"timeout": _ANSWER_SECONDS, "headers": headers, **request})
-            except RequestException as cause:
+            except requests.RequestException as cause:
                 error, is_passing = make_error("unreachable", f"{self._url} does not answer: {cause}"), not is_untrusted(cause)
             else:
                 if _is_for_another(response, headers["Idempotency-Key"], task_id):

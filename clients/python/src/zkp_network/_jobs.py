@@ -1,12 +1,10 @@
 """Runs the long calls of libzkp in another thread, because Python handles signals such as Ctrl-C only between calls of C."""
 
-from __future__ import annotations
-
 import collections
 import operator
 import threading
 import warnings
-from typing import Callable, Generic, TypeVar
+from collections.abc import Callable
 
 from . import _exit, _threads
 from ._errors import CancelledError, ZkpWarning
@@ -14,12 +12,10 @@ from ._library import Handle, LineCallback, ProgressCallback, call, functions
 from ._stop import POLL_SECONDS, Stop
 from ._values import Progress
 
-T = TypeVar("T")
-
 _STAGES = ("witness", "proof", "preparation")
 
 
-class _Job(Generic[T]):
+class _Job[T]:
     """The state of one call, which its thread and the waiting caller share."""
 
     def __init__(self, threads: int, on_progress: Progress | None, stop: Stop, warns: bool) -> None:
@@ -71,7 +67,7 @@ class _Job(Generic[T]):
             self.cancel()
 
 
-def run_job(work: Callable[[Handle], T], threads: int, on_progress: Progress | None, stop: Stop, *, warns: bool = False) -> T:
+def run_job[T](work: Callable[[Handle], T], threads: int, on_progress: Progress | None, stop: Stop, *, warns: bool = False) -> T:
     """Runs `work` with a new job, and waits for it.
 
     `warns` passes on the library's warnings about inputs. Python's exit stops a job that has warnings or progress to report, and

@@ -1,7 +1,5 @@
 """Calls libzkp through ctypes, which releases the GIL during each call. include/zkp.h describes the functions."""
 
-from __future__ import annotations
-
 import ctypes
 import functools
 import sys
@@ -73,7 +71,7 @@ def call(name: str, *arguments: object, outputs: tuple[str, ...] = ()) -> list[H
     zkp, pointers = functions(), [c_void_p() for _ in outputs]
     error = zkp[name](*arguments, *map(ctypes.byref, pointers))
     if not error:
-        return [Handle(kind, pointer) for kind, pointer in zip(outputs, pointers)]
+        return [Handle(kind, pointer) for kind, pointer in zip(outputs, pointers, strict=True)]
     code = _CODES[zkp["error_code"](error)]
     message, reason, subject = (zkp[f"error_{part}"](error).decode(errors="replace") for part in ("message", "reason", "subject"))
     zkp["error_free"](error)

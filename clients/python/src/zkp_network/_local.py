@@ -1,13 +1,12 @@
 """Witnesses and proofs in this process."""
 
-from __future__ import annotations
-
 import functools
 import json
 import os
 import threading
 import warnings
-from typing import Any, Callable, TypeVar
+from collections.abc import Callable
+from typing import Any
 
 from ._coroutines import PROVERS, in_thread
 from ._errors import ZkpError, ZkpWarning, make_error
@@ -17,8 +16,6 @@ from ._stop import Stop
 from ._switches import reduces_inputs
 from ._timing import Timing, chosen_timing
 from ._values import File, Inputs, Progress, Result, encode_inputs, path_of, read
-
-T = TypeVar("T")
 
 _KEPT_CIRCUITS = 4
 
@@ -38,7 +35,7 @@ def _result_of(name: str, *arguments: object) -> Result:
     return Result(json.loads(bytes_of(proof)), json.loads(bytes_of(signals)))
 
 
-def _reading_inputs(work: Callable[[Handle], T], reduce_inputs: bool | None) -> Callable[[Handle], T]:
+def _reading_inputs[T](work: Callable[[Handle], T], reduce_inputs: bool | None) -> Callable[[Handle], T]:
     reduces = reduces_inputs(reduce_inputs)
 
     def run(job: Handle) -> T:

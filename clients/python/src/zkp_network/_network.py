@@ -1,7 +1,5 @@
 """Proofs on a network."""
 
-from __future__ import annotations
-
 import codecs
 import functools
 import json
@@ -12,7 +10,9 @@ import threading
 import uuid
 import warnings
 from collections.abc import AsyncIterator, Iterator, Mapping
-from typing import TYPE_CHECKING, Any, Literal
+from typing import Any, Literal
+
+lazy import requests
 
 from ._coroutines import CALLERS, in_thread
 from ._errors import ZkpError, ZkpWarning, make_error
@@ -24,9 +24,6 @@ from ._tasks import FinishedTask, NetworkResult, failure_of, result_of, warn_abo
 from ._timing import Timing, chosen_timing, warn_if_time_varies
 from ._uploads import Uploads
 from ._values import File, Inputs, Progress, encode_inputs, wrong_input
-
-if TYPE_CHECKING:
-    import requests
 
 _REGISTRATION_SECONDS = 3600  # The gateway checks all points of a key before it answers.
 _WIDE_MARKS = (codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE, codecs.BOM_UTF32_LE, codecs.BOM_UTF32_BE)

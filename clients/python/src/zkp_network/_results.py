@@ -1,12 +1,10 @@
 """Reads the stream of a project's finished tasks with long polls."""
 
-from __future__ import annotations
-
 import collections
 import inspect
 import threading
-from collections.abc import AsyncIterator, Iterator, Mapping
-from typing import Any, Callable
+from collections.abc import AsyncIterator, Callable, Iterator, Mapping
+from typing import Any
 
 from ._coroutines import CALLERS, in_thread
 from ._gateway import Gateway

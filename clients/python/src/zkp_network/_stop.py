@@ -1,7 +1,5 @@
 """The two reasons to end a call early: its cancellation and its time-out."""
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -1,7 +1,5 @@
 """The two options that restore an unsafe behaviour, and their variables."""
 
-from __future__ import annotations
-
 import os
 
 

@@ -1,7 +1,5 @@
 """The outcomes of tasks on a network."""
 
-from __future__ import annotations
-
 import warnings
 from dataclasses import dataclass
 from typing import Any

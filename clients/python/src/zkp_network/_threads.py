@@ -1,12 +1,11 @@
 """Threads of the operating system, also where gevent or eventlet has turned those of the module `threading` into greenlets."""
 
-from __future__ import annotations
-
 import _thread
 import sys
 import time
 from _queue import SimpleQueue  # gevent replaces the class of this name in the module `queue`.
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 from . import _exit
 from ._forks import PerProcess

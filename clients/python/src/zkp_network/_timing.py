@@ -1,7 +1,5 @@
 """Finds the timing that a call asks for, and warns if a network cannot keep it."""
 
-from __future__ import annotations
-
 import os
 import warnings
 from typing import Any, Literal, cast, get_args

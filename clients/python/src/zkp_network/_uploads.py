@@ -1,10 +1,9 @@
 """Sends files in parts. The gateway knows an open upload by the file's SHA-256, so a repeated call sends only what is missing."""
 
-from __future__ import annotations
-
 import hashlib
 import os
-from typing import Any, Callable
+from collections.abc import Callable
+from typing import Any
 
 from ._errors import ZkpError
 from ._gateway import Gateway

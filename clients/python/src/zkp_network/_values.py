@@ -1,7 +1,5 @@
 """The arguments and results that proofs in this process and on a network share."""
 
-from __future__ import annotations
-
 import array
 import contextlib
 import itertools
@@ -9,19 +7,19 @@ import json
 import numbers
 import operator
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
-from typing import Any, Callable, SupportsFloat, SupportsInt, Union
+from typing import Any, SupportsFloat, SupportsInt
 
 from ._errors import ZkpError, make_error
 
-File = Union[str, "os.PathLike[str]", bytes, bytearray, memoryview]
+File = str | os.PathLike[str] | bytes | bytearray | memoryview
 """The path of a file, or its content."""
 
-Inputs = Union[Mapping[str, Any], str, bytes, "os.PathLike[str]"]
+Inputs = Mapping[str, Any] | str | bytes | os.PathLike[str]
 """A circuit's inputs: values by name, the JSON of an input.json, or a Path to that file."""
 
-Document = Union[str, bytes, bytearray, memoryview, "os.PathLike[str]"]
+Document = str | bytes | bytearray | memoryview | os.PathLike[str]
 """The JSON of a proof or a verification key, or a Path to its file."""
 
 Progress = Callable[[str, float], object]
@@ -93,7 +91,7 @@ def encode_document(value: object, subject: str, *, opens_files: bool = True) ->
         return json.dumps(value, default=lambda other: dict(other) if isinstance(other, Mapping) else _plain(other, subject)).encode()
     except ZkpError as error:
         raise make_error("invalid_argument", str(error), "malformed", subject) from None
-    except (TypeError, ValueError, RecursionError):
+    except TypeError, ValueError, RecursionError:
         raise malformed(subject, "JSON cannot hold these values") from None
 
 

@@ -1,7 +1,5 @@
 """Verification in this process."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

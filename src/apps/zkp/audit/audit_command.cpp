@@ -39,7 +39,7 @@ Kind kind_of_unknown_text(std::string_view text) {
                          "contract @ is @ ,", "library @ {"})
            .empty())
     return Kind::solidity;
-  const auto has = [&](std::string_view word) { return text.find(word) != std::string_view::npos; };
+  const auto has = [&](std::string_view word) { return text.contains(word); };
   return has("\"IC\"") || has("\"X_2\"") ? Kind::json : Kind::unknown;
 }
 

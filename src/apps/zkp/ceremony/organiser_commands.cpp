@@ -316,7 +316,7 @@ struct FinishArguments {
 
 base::Status finish(const FinishArguments& arguments, const cli::Environment& environment) {
   ceremony::FinishOptions options = arguments.options;
-  if (arguments.beacon.find(' ') != std::string::npos) {
+  if (arguments.beacon.contains(' ')) {
     return wrong_arguments("--beacon: want the value in hexadecimal, and not its name");
   }
   ZKP_TRY(options.beacon, parse_beacon_value(arguments.beacon));

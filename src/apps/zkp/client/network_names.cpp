@@ -28,7 +28,7 @@ std::optional<cluster::client::ApiOptions> api_options_in(std::vector<std::strin
 bool is_harmless(const cli::Candidate& candidate) {
   return std::ranges::all_of(candidate.text, [](char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
-           std::string_view("_-.@/,").find(c) != std::string_view::npos;
+           std::string_view("_-.@/,").contains(c);
   });
 }
 

@@ -222,7 +222,7 @@ base::Status verify_files(const VerifyArguments& arguments, const cli::Environme
       .kernels = environment.kernels, .random = environment.random, .is_for_one_proof = true};
   ZKP_TRY_FILE(const auto verifier, arguments.verification_key,
                engine::system_named(curve, arguments.system).verifier(key_json, job));
-  if (key_json.find("\"vk_alfa_1\"") != std::string_view::npos) {
+  if (key_json.contains("\"vk_alfa_1\"")) {
     cli::warn(
         {arguments.verification_key, "snarkjs 0.1 wrote this key. Later versions cannot read it"});
   }

@@ -1,5 +1,7 @@
 // Verifies drand's signatures, which are points of G1. The message is hashed to the curve with the
 // suite BLS12381G1_XMD:SHA-256_SSWU_RO_ of RFC 9380. All values are public.
+#include <bit>
+
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
 #include "ceremony/drand/drand.h"
@@ -122,7 +124,7 @@ bool is_signature_of(std::uint64_t round, base::ByteView signature) {
   const auto point = decompress<math::G1Affine>(signature);
   if (!point.ok()) return false;
   std::array<std::uint8_t, 8> number{};
-  base::store_le(number.data(), __builtin_bswap64(round));
+  base::store_le(number.data(), std::byteswap(round));
   const math::G2Affine key = decompress<math::G2Affine>(base::from_hex(kPublicKey).value()).value();
   return math::same_ratio({hash_to_g1(base::sha256(number)), *point}, {math::g2_generator(), key});
 }

@@ -39,7 +39,7 @@ void add_attempts(const Json& task, Table& table) {
 // Returns whether the text has a character from U+2000 to U+207F. Some of these are invisible,
 // break the line, or make a terminal show the rest of it backwards.
 bool has_format_characters(const std::string& text) {
-  return text.find("\xe2\x80") != std::string::npos || text.find("\xe2\x81") != std::string::npos;
+  return text.contains("\xe2\x80") || text.contains("\xe2\x81");
 }
 
 void add_stages(const Json& task, Table& table) {

@@ -26,8 +26,7 @@ bool is_metadata(std::string_view name) { return name == "metadata1" || name == 
 // Segments of the log are named "FIRST-LAST" or "open-N".
 bool is_log_or_snapshot(std::string_view name) {
   if (name.starts_with("open-") || name.starts_with("snapshot-")) return true;
-  return name.find('-') != std::string_view::npos &&
-         name.find_first_not_of("0123456789-") == std::string_view::npos;
+  return name.contains('-') && name.find_first_not_of("0123456789-") == std::string_view::npos;
 }
 
 bool is_open_segment(const fs::path& path) { return path.filename().native().starts_with("open-"); }

@@ -30,8 +30,7 @@ std::vector<std::string> names_in(const fs::path& folder) {
 }
 
 bool is_segment(const std::string& name) {
-  return name.find('-') != std::string::npos &&
-         name.find_first_not_of("0123456789-") == std::string::npos;
+  return name.contains('-') && name.find_first_not_of("0123456789-") == std::string::npos;
 }
 
 std::string read(const fs::path& path) { return base::read_file(path).value(); }

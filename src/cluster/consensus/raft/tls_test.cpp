@@ -33,9 +33,7 @@ class LogCapture {
     for (const std::string& line : lines_->last_formatted()) text += line;
     return text;
   }
-  [[nodiscard]] bool has(const std::string& part) const {
-    return text().find(part) != std::string::npos;
-  }
+  [[nodiscard]] bool has(const std::string& part) const { return text().contains(part); }
 
  private:
   const std::shared_ptr<spdlog::sinks::ringbuffer_sink_mt> lines_ =
@@ -261,7 +259,7 @@ class TlsCluster : public testing::Test {
   static bool is_rejected(TestCluster& cluster, const std::string& reason) {
     for (int node = 1; node <= 3; ++node) {
       for (const std::string& one : cluster.options(node).rejections->latest()) {
-        if (one.find(reason) != std::string::npos) return true;
+        if (one.contains(reason)) return true;
       }
     }
     return false;

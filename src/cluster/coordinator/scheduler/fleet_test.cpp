@@ -122,7 +122,7 @@ TEST(Fleet, WithManyProjectsATaskMakesTheLeaderReadOnlyItsOwn) {
   }
   EXPECT_EQ(world.scheduler().counters().tasks_assigned, 1201U);
   const auto reads_all = [](const std::string& line) {
-    return line.find("read-queues") != std::string::npos && !line.ends_with("of some projects");
+    return line.contains("read-queues") && !line.ends_with("of some projects");
   };
   EXPECT_EQ(std::ranges::count_if(world.trace, reads_all), 0);
 }

@@ -358,7 +358,7 @@ base::Status RegistrationHandler::unpack_references(CircuitUpload& upload, std::
                                        options_.max_circuit_bytes)});
     }
     max_bytes -= plain.bytes().size();
-    if (base::as_text(plain.bytes()).find(statement::kReferenceStart) != std::string_view::npos) {
+    if (base::as_text(plain.bytes()).contains(statement::kReferenceStart)) {
       return in_reference(i, {ErrorCode::invalid_argument, "want JSON, got the byte 0x1e"});
     }
     for (const auto piece : {statement::kReferenceStart, base::as_text(plain.bytes())}) {

@@ -20,7 +20,7 @@ base::Error bad_url(const std::string& wanted) {
 bool has_only_alphanumerics_and(std::string_view others, std::string_view text) {
   return std::ranges::all_of(text, [&](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           others.find(c) != std::string_view::npos;
+           others.contains(c);
   });
 }
 

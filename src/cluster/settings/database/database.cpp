@@ -46,7 +46,7 @@ void add_unverified_database_switch(CLI::App& app, bool& allows_unverified) {
 base::Status check_database(const std::string& connection, bool allows_unverified) {
   ZKP_TRY(const auto servers, store::servers_of(connection));
   const auto remote = std::ranges::find_if(servers.hosts, [](const std::string& host) {
-    return !base::is_loopback_host(host.find(':') == std::string::npos ? host : "[" + host + "]");
+    return !base::is_loopback_host(host.contains(':') ? "[" + host + "]" : host);
   });
   if (remote == servers.hosts.end() || servers.ssl_mode == "verify-full") return {};
   if (allows_unverified) {

@@ -216,7 +216,7 @@ TEST_F(FaultsTest, AStandbyIsUnavailable) {
   cut();
   EXPECT_TRUE(base::eventually([&] {
     const auto refused = store->tasks().submit(submission(), kNoLimit);
-    return !refused.ok() && refused.error().message.find("read-only") != std::string::npos &&
+    return !refused.ok() && refused.error().message.contains("read-only") &&
            refused.error().code == ErrorCode::unavailable;
   }));
   run(*outsider_,

@@ -77,7 +77,7 @@ base::Result<PostgresSettings> effective_in(const std::string& connection) {
   const std::unique_ptr<PGconn, FreeWith<PQfinish>> reader(
       PQconnectStartParams(keywords.data(), values.data(), 1));
   const std::string_view problem = PQerrorMessage(reader.get());
-  if (problem.find("target_session_attrs") == std::string_view::npos) {
+  if (!problem.contains("target_session_attrs")) {
     // The message is cut off before the value.
     return malformed(problem.substr(0, problem.find_first_of(":\"\n")));
   }

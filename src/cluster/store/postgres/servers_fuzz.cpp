@@ -9,7 +9,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto servers =
       zkp::cluster::store::servers_of("postgresql://ann:hunter2" + text + "@db/zkp");
   if (!servers.ok()) {
-    ZKP_ASSERT(servers.error().message.find("hunter2") == std::string::npos);
+    ZKP_ASSERT(!servers.error().message.contains("hunter2"));
   } else {
     ZKP_ASSERT(!servers->each.empty());
   }

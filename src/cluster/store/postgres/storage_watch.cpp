@@ -102,7 +102,7 @@ base::Result<std::vector<ArtifactStore::Problem>> StorageWatch::problems() {
   ZKP_TRY(const Rows rows, contents_->query(kListProblems));
   for (int row = 0; row < rows.count(); ++row) {
     const std::string subject = rows.text(row, 1);
-    const bool is_file = subject.find(':') != std::string::npos;
+    const bool is_file = subject.contains(':');
     problems.push_back({rows.text(row, 0), is_file ? subject : "", rows.text(row, 2)});
   }
   return problems;

@@ -23,7 +23,7 @@ base::Error misplaced_credentials() {
 
 base::Result<io::curl::Url> parse_url(std::string_view text) {
   auto url = io::curl::Url::parse(text);
-  if (!url.ok() && text.find('@') != std::string_view::npos) return misplaced_credentials();
+  if (!url.ok() && text.contains('@')) return misplaced_credentials();
   return url;
 }
 
@@ -233,7 +233,7 @@ base::Result<CollectorUrl> parse_grpc_endpoint(std::string_view text, bool is_in
   if (!std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; })) {
     return bad_endpoint("expected an address of ASCII characters without spaces");
   }
-  if (text.find('@') != std::string_view::npos) return misplaced_credentials();
+  if (text.contains('@')) return misplaced_credentials();
   const std::string target(text);
   return CollectorUrl{
       .target = target, .origin = target.substr(0, target.find('?')), .has_tls = !is_insecure};

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 
 #include "prover/math/ntt/chunks.h"
 
@@ -15,7 +16,7 @@ std::uint64_t reversed_word(std::uint64_t word) {
   word = (word & 0x5555'5555'5555'5555) << 1 | (word >> 1 & 0x5555'5555'5555'5555);
   word = (word & 0x3333'3333'3333'3333) << 2 | (word >> 2 & 0x3333'3333'3333'3333);
   word = (word & 0x0f0f'0f0f'0f0f'0f0f) << 4 | (word >> 4 & 0x0f0f'0f0f'0f0f'0f0f);
-  return __builtin_bswap64(word);
+  return std::byteswap(word);
 }
 
 std::size_t reverse_bits(std::size_t value, std::size_t bits) {

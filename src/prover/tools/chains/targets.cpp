@@ -84,7 +84,7 @@ base::Result<Target> target_without_options(const std::string& name) {
   const auto* found = std::ranges::find(kTargets, name, &Target::name);
   if (found != std::end(kTargets)) return *found;
   for (const auto& [names, advice] : kOtherChains) {
-    if (names.find(" " + name + " ") != std::string_view::npos) {
+    if (names.contains(" " + name + " ")) {
       return wrong_target(fmt::format("there is no target {}: {}", name, advice));
     }
   }

@@ -4,9 +4,7 @@ import zlib from "node:zlib";
 
 import { failure, Handles, createReader } from "./calls.js";
 
-// zstd came with Node 22.15.
-const { createZstdDecompress } = zlib as { createZstdDecompress?: () => Transform };
-const DECODERS: Record<string, (() => Transform) | undefined> = { gzip: zlib.createGunzip, zstd: createZstdDecompress };
+const DECODERS: Record<string, (() => Transform) | undefined> = { gzip: zlib.createGunzip, zstd: zlib.createZstdDecompress };
 
 const streams = new Handles<{ decoder: Transform; read: ReturnType<typeof createReader> }>();
 

@@ -27,10 +27,10 @@ function isOn(name: string, byDefault: boolean): boolean {
 /** Whether to use WebAssembly even where there is a native build. */
 export const wantsWasm = (): boolean => isOn("ZKP_WASM", false);
 
-/** Returns the cores and the memory that this process may use. Early versions of Node 18 lack two of the functions. */
+/** Returns the cores and the memory that this process may use. */
 export const machine = (): { cores: number; memoryBytes: number } => ({
-  cores: os.availableParallelism?.() ?? os.cpus().length,
-  memoryBytes: Math.min(os.totalmem(), process.constrainedMemory?.() || Infinity),
+  cores: os.availableParallelism(),
+  memoryBytes: Math.min(os.totalmem(), process.constrainedMemory() || Infinity),
 });
 
 export function readLimits(): Limits {

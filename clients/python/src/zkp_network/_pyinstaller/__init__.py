@@ -1,7 +1,5 @@
 """PyInstaller finds its hook for this package here."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 

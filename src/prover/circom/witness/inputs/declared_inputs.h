@@ -71,7 +71,7 @@ base::Error missing_inputs(std::size_t given_values, std::uint32_t wanted_values
 constexpr std::string_view outer_name(std::string_view name) {
   return name.substr(0, name.find_first_of(".["));
 }
-constexpr bool is_field(std::string_view name) { return name.find('.') != std::string_view::npos; }
+constexpr bool is_field(std::string_view name) { return name.contains('.'); }
 
 // Returns "1 value", "2 values", and so on.
 std::string values_text(std::uint64_t count);

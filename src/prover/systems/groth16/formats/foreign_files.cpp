@@ -209,9 +209,7 @@ bool has_only_members_of_gnark(const nlohmann::json& document) {
 }
 
 std::optional<ForeignFile> find_json_of_gnark(std::string_view text) {
-  if (text.find("\"Krs\"") == std::string_view::npos &&
-      text.find("\"Gamma\"") == std::string_view::npos)
-    return std::nullopt;
+  if (!text.contains("\"Krs\"") && !text.contains("\"Gamma\"")) return std::nullopt;
   const auto document = base::parse_json(text);
   if (!document.ok() || !has_only_members_of_gnark(*document)) return std::nullopt;
   const auto &g1 = member(*document, "G1"), &g2 = member(*document, "G2");

@@ -10,7 +10,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (!found || !found->json.ok()) return 0;
   const bool is_accepted = systems::groth16::read_proof_json(*found->json).ok() ||
                            systems::groth16::read_verification_key_json(*found->json).ok();
-  const bool is_json = zkp::base::as_text({data, size}).find("\"") != std::string_view::npos;
+  const bool is_json = zkp::base::as_text({data, size}).contains("\"");
   ZKP_ASSERT(is_accepted || is_json || found->subject == zkp::base::Subject::public_signals);
   return 0;
 }

@@ -72,7 +72,7 @@ void SourceFile::split_into_tokens() {
     const std::string_view rest = std::string_view(text_).substr(start);
     const auto size = static_cast<std::uint32_t>(size_of_first(rest));
     const bool is_comment = rest.starts_with("//") || rest.starts_with("/*");
-    if (!is_comment && kSpaces.find(rest[0]) == std::string_view::npos) {
+    if (!is_comment && !kSpaces.contains(rest[0])) {
       tokens_.push_back({start, size, line});
     }
     line += static_cast<std::uint32_t>(std::ranges::count(rest.substr(0, size), '\n'));

@@ -1,6 +1,7 @@
 #include "prover/tools/trusted_setup/groth16/bellman.h"
 
 #include <algorithm>
+#include <bit>
 #include <memory>
 #include <mutex>
 #include <tuple>
@@ -80,7 +81,7 @@ class BellmanWriter {
 
   base::Status length(std::size_t count) {
     std::array<std::uint8_t, 4> bytes{};
-    base::store_le(bytes.data(), __builtin_bswap32(static_cast<std::uint32_t>(count)));
+    base::store_le(bytes.data(), std::byteswap(static_cast<std::uint32_t>(count)));
     return out_(bytes);
   }
 

@@ -1,6 +1,7 @@
 #include "prover/tools/trusted_setup/groth16/bellman_layout.h"
 
 #include <algorithm>
+#include <bit>
 #include <optional>
 #include <utility>
 
@@ -53,7 +54,7 @@ class BellmanReader {
 
   base::Result<std::uint32_t> take_length(std::string_view name) {
     ZKP_TRY(const ByteView bytes, take(4, name));
-    return __builtin_bswap32(base::load_le<std::uint32_t>(bytes.data()));
+    return std::byteswap(base::load_le<std::uint32_t>(bytes.data()));
   }
 
   template <class Point>
