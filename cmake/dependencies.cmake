@@ -83,7 +83,11 @@ if(ZKP_CLUSTER)
   find_package(SQLite3 3.40 REQUIRED)
   find_package(PostgreSQL 15 REQUIRED)
   find_package(Protobuf REQUIRED)
-  find_package(gRPC CONFIG REQUIRED)
+  block(SCOPE_FOR VARIABLES PROPAGATE gRPC_VERSION)
+    # conda's Node comes with another Abseil, which CMake would find through the PATH.
+    set(CMAKE_FIND_USE_SYSTEM_ENVIRONMENT_PATH OFF)
+    find_package(gRPC CONFIG REQUIRED)
+  endblock()
   find_package(prometheus-cpp REQUIRED)
   zkp_want_versions(FATAL_ERROR Protobuf 3.21 gRPC 1.51 prometheus-cpp 1.0)
   pkg_check_modules(RAFT REQUIRED raft>=0.22)  # Ubuntu 24.04 has 0.22.0

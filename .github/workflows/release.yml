@@ -52,6 +52,7 @@ jobs:
         with: {node-version: 26}
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e  # v7.0.0
         with: {go-version: stable, cache: false}
+      - run: rustup update stable
       - run: python -m pip install --requirement test/requirements.txt && npm ci --prefix test/interop --ignore-scripts
       - run: python test/systems/run
       - name: The same on Alpine, which has musl
@@ -76,8 +77,9 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1  # v7.0.1
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c  # v8.0.1
         with: {name: wasm, path: build/wasm}
+      - uses: ./.github/actions/prepare
+        with: {groups: package, cache: images}
       - run: |
-          scripts/setup package
           docs/site/add-prover --only-files
           scripts/ci images --save build/${{ matrix.cpu }}.tar
         env:

@@ -6,6 +6,7 @@ logs=$top/build/ci
 mkdir -p "$logs"
 source scripts/lib/conda.sh
 PATH=$top/build/python/bin:$PATH
+export NODE_OPTIONS=--test-reporter=tap # The summaries read this format.
 
 say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
 
@@ -127,7 +128,7 @@ without_downloads() { unset NODE_EXTRA_CA_CERTS; }
 
 # node_test_counts LOG: what `node --test` says at its end.
 node_test_counts() {
-  awk '/^(#|ℹ) (pass|fail|skipped) / {ran += $3; if ($2 == "skipped") skipped += $3}
+  awk '/^# (pass|fail|skipped) / {ran += $3; if ($2 == "skipped") skipped += $3}
     END {printf "%d tests ran, %d of them skipped\n", ran, skipped}' "$logs/$1.log"
 }
 

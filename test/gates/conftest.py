@@ -20,7 +20,7 @@ class Copy:
         run("git", "init", "--quiet", folder)
         (folder / ".git/info/exclude").write_text("node_modules\n")
         (folder / "build").mkdir()
-        for tools in ["scripts/lint/node_modules", "clients/js/node_modules", "test/interop/node_modules", "build/ruff"]:
+        for tools in ["scripts/lint/node_modules", "clients/js/node_modules", "test/interop/node_modules", "build/python"]:
             (folder / tools).symlink_to(TOP / tools)
 
     def attempt(self, *command, **settings):

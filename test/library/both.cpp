@@ -16,7 +16,7 @@ int main() {
       throw std::runtime_error(message->data());
     }
   } catch (const std::exception& error) {
-    CHECK(std::string(error.what()).contains("input.json"));
+    CHECK(std::string(error.what()).find("input.json") != std::string::npos);
   }
   CHECK(prover == nullptr);
 

@@ -30,6 +30,9 @@ class SetupTest(MachineTest):
         return (self.root / "installed").read_text().split()
 
     def add_node(self, version):
+        self.write(".python-version", "3.15\n")
+        self.program("python3", "echo Python 3.15.0")
+        self.program("cmake", "echo cmake version 4.10.1")
         self.program("node", f"echo {version}")
         self.program("npm", "mkdir -p node_modules")
         self.write("clients/js/package-lock.json")
@@ -93,7 +96,7 @@ class SetupTest(MachineTest):
         self.assertRegex(self.run_script("scripts/setup package", 1), "node 26 or later.*none.*nodejs=26")
         self.add_node("v24.20.2")
         self.assertRegex(self.run_script("scripts/setup package", 1), "node 26 or later.*24.20.2")
-        self.write(".python-version", "3.15\n")
+        self.add_node("v26.1.0")
         self.program("python3", "echo Python 3.9.2")
         self.assertRegex(self.run_script("scripts/setup bounds", 1), "python3 3.15 or later.*3.9.2")
         self.assertEqual(self.installed(), [])

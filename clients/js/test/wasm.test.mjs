@@ -200,6 +200,7 @@ test("a key in memory is known by its content, also if it is compressed", withWa
   const other = testdata("product_0000.zkey");
   await assertValid(await prove(zkeyBytes));
   await assertValid(await prove(gzipSync(gzipSync(zkeyBytes))));
+  await assertValid(await prove(Buffer.concat([gzipSync(zkeyBytes.subarray(0, 999)), gzipSync(zkeyBytes.subarray(999))])));
   const changed = zkeyBytes.slice().fill(0xff, 900, 1100);
   await assert.rejects(prove(changed), /the \.zkey in memory|product\.wasm/);
   await assertValid(await prove(readFileSync(other)), other);

@@ -161,8 +161,6 @@ def test_numbers_of_other_libraries_keep_their_values_or_are_named(script):
 
 
 def test_pyinstaller_packs_the_prover(tmp_path):
-    if "libpython3" not in run("/sbin/ldconfig", "--print-cache"):
-        pytest.skip("PyInstaller needs Python's shared library, which python3-dev installs")
     files = [str(TOP / f"test/data/product.{kind}") for kind in ("zkey", "wtns")]
     (tmp_path / "app.py").write_text(f"import zkp_network\nprint(*zkp_network.prove(*{files}).public_signals)")
     run(HOSTS_PYTHON, "-m", "PyInstaller", "app.py", cwd=tmp_path)

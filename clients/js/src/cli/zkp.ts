@@ -62,7 +62,7 @@ const functions = {
   catchSignals,
   environment,
   random: (buffer: Buffer) => void randomFillSync(buffer),
-  cores: () => os.availableParallelism?.() ?? (os.cpus().length || 1),
+  cores: () => os.availableParallelism(),
   exit: (status: number) => process.exit(status),
 };
 

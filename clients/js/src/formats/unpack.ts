@@ -1,7 +1,7 @@
 // Recognizes and unpacks compressed files. src/files does the same for the program zkp and the network.
 import { ZkpError } from "../base/errors.js";
 
-const MAX_UNPACKED_BYTES = 2 ** 32 - 1; // This is the maximum size of a Blob in Node.
+const MAX_UNPACKED_BYTES = 2 ** 32 - 1;
 const MAX_WRAPPINGS = 3;
 export const HEAD_BYTES = 512;
 

@@ -3,7 +3,6 @@ import fs from "node:fs";
 import { stat } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
-import { ZkpError } from "../base/errors.js";
 import { slicesOf, type Platform } from "../base/platform.js";
 import { runZkp } from "../provers/node/command.js";
 import { absolutePath, readRange } from "../provers/node/files.js";
@@ -21,10 +20,8 @@ export const node: Platform = {
   inheritedTiming,
   pathOf: (url) => fileURLToPath(url),
   async open(file) {
-    const { size } = await stat(file); // its error names the file
-    const blob = await fs.openAsBlob(file); // It does not read the file yet.
-    if (blob.size < size) throw new ZkpError("too_large", `${file} has ${size} bytes, too many for this version of Node`);
-    return blob;
+    await stat(file); // Its error names the file.
+    return fs.openAsBlob(file); // It does not read the file yet.
   },
   async rangesOf(given) {
     const path = absolutePath(given);

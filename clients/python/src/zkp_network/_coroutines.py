@@ -6,6 +6,7 @@ import os
 import threading
 from collections.abc import Callable, Mapping
 from typing import Any
+lazy import asyncio  # It imports ssl, which must come after gevent's patches.
 
 from . import _threads
 from ._forks import PerProcess
@@ -67,8 +68,6 @@ async def in_thread[T](
 
     If that task is cancelled, this waits until the call has stopped. So no proof goes on, and a network hears of it before Python exits.
     """
-    import asyncio  # It imports ssl, which must come after gevent's patches.
-
     loop, cancel, context = asyncio.get_running_loop(), threading.Event(), contextvars.copy_context()
     workers, stop, arguments = pool.get(), Stop(cancel, timeout), tuple(map(_frozen, arguments))
     events: asyncio.Queue[tuple[str, Any]] = asyncio.Queue()

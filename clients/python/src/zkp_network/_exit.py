@@ -20,5 +20,5 @@ def _stop_jobs() -> None:
 
 
 def is_under_way() -> bool:
-    """Some versions of Python start no thread once the main one has ended."""
+    """Python starts no thread once the main one has ended."""
     return has_begun.is_set() or not threading.main_thread().is_alive()

@@ -1,6 +1,7 @@
 #include "cluster/worker/sandbox/sandbox.h"
 
 #include <csignal>
+#include <fcntl.h>
 #include <functional>
 #include <future>
 #include <semaphore>
@@ -12,6 +13,8 @@
 #include <netinet/in.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 
 #include "base/os/file.h"
@@ -106,6 +109,21 @@ TEST_F(SandboxTest, NothingElseIsWithinReach) {
   if (!landlock_.ports) GTEST_SKIP() << "this kernel is older than Linux 6.7, or has no Landlock";
   run_in_sandbox([&] { EXPECT_THAT(escape(targets()), testing::IsEmpty()); });
 }
+
+#ifdef SYS_stat  // ARM64 has only the newer calls.
+TEST_F(SandboxTest, LibrariesMayUseTheOlderCallsForFiles) {
+  run_in_sandbox([&] {
+    struct stat status{};
+    for (const int call : {SYS_stat, SYS_lstat})
+      EXPECT_EQ(::syscall(call, worker_.c_str(), &status), 0);
+    const auto open = [](const std::filesystem::path& path) {
+      return base::Descriptor(static_cast<int>(::syscall(SYS_open, path.c_str(), O_RDONLY)));
+    };
+    EXPECT_GE(open(worker_).get(), 0);
+    if (landlock_.files) EXPECT_LT(open(file_).get(), 0);
+  });
+}
+#endif
 
 // Shows that these attempts can succeed. The remaining attempts need root.
 TEST_F(SandboxTest, MuchIsWithinReachWithoutIt) {
