@@ -1,7 +1,7 @@
 // The programs that the tests in JavaScript run: zkp, and the circom and snarkjs of test/interop.
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
-import { readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { promises, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join, resolve } from "node:path";
 
@@ -13,6 +13,15 @@ export const interop = createRequire(join(top, "test/interop/"));
 const packages = join(top, "test/interop/node_modules");
 export const realSnarkjs = join(packages, "snarkjs");
 export const snarkjsCommand = [process.execPath, join(realSnarkjs, "build/cli.cjs")];
+
+// snarkjs leaves a file open when it refuses it, and Node throws when it collects such a handle. So these handles are kept.
+const { open } = promises;
+const handlesOfSnarkjs = [];
+promises.open = (...args) => {
+  const handle = open(...args);
+  if (new Error().stack.split("\n")[2]?.includes("fastfile")) handlesOfSnarkjs.push(handle);
+  return handle;
+};
 
 /** Compiles NAME.circom into the folder. Returns the paths of circom's files, and one for the circuit's key. */
 export function compileInto(folder, path, ...options) {

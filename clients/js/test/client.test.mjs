@@ -17,24 +17,23 @@ const start = (behave) => connect(behave, "zkp_1_2");
 const requests = (count) => eventually(() => server.requests.length >= count);
 
 test("submits inputs as decimals, which it does not reduce, and waits for the proof", async () => {
-  const client = await start(({ method }) =>
-    method === "POST" ? { status: 202, body: task("pending") } : { body: completed },
-  );
+  const client = await start(({ method }) => (method === "POST" ? { status: 202, body: task("pending") } : { body: completed }));
   const proof = await client.prove("vote", { a: -1n, b: [["0x10", 3]] }, { priority: 7 });
   assert.deepEqual(proof, { proof: { pi_a: ["1"] }, publicSignals: ["7"], circuit: "vote@1", taskId: "t1" });
   const [post, get] = server.requests;
-  assert.deepEqual(JSON.parse(post.body), {
-    circuit_type: "vote",
-    inputs: { a: "-1", b: [["16", "3"]] },
-    options: { priority: 7 },
-  });
+  assert.deepEqual(JSON.parse(post.body), { circuit_type: "vote", inputs: { a: "-1", b: [["16", "3"]] }, options: { priority: 7 } });
   assert.equal(post.headers.authorization, "Bearer zkp_1_2");
   assert.equal(get.url, "/api/v1/proof/t1?wait=30s");
 });
 
 test("takes no answer that is for another request or about another task", async () => {
   const foreign = { ...completed, task_id: "t2" };
-  const answers = [{ body: foreign, headers: { "Idempotency-Key": "another" } }, { body: task("pending") }, { body: foreign }, { body: completed }];
+  const answers = [
+    { body: foreign, headers: { "Idempotency-Key": "another" } },
+    { body: task("pending") },
+    { body: foreign },
+    { body: completed },
+  ];
   const client = await start(({ headers }) => ({ headers: { "Idempotency-Key": headers["idempotency-key"] }, ...answers.shift() }));
   assert.equal((await client.prove("vote", { a: 1 })).taskId, "t1");
   assert.deepEqual(answers, []);
@@ -125,10 +124,6 @@ test("if the client may not register a key, says that the server does not know i
   );
 });
 
-test("refuses an address without https:// at once", () => {
-  assert.throws(() => new Client({ url: "proofs.example" }), { code: "ERR_INVALID_URL" });
-});
-
 test("errors do not contain inputs", async () => {
   const client = await start(() => ({ body: completed }));
   const message = /^the input 'name' has a value that is not an integer(?!.*(secret|1\.5))/;
@@ -148,11 +143,7 @@ test("takes big numbers of libraries for values, and other objects for buses", a
   const warnings = [];
   await client.prove("vote", inputs, { onWarning: (warning) => warnings.push(warning) });
   const x = String(2n ** 256n);
-  assert.deepEqual(JSON.parse(server.requests[0].body).inputs, {
-    withoutValueOf: digits,
-    rounding: digits,
-    bus: { x },
-  });
+  assert.deepEqual(JSON.parse(server.requests[0].body).inputs, { withoutValueOf: digits, rounding: digits, bus: { x } });
   assert.deepEqual(warnings, ["/inputs/bus/x: it was reduced"]);
   await assert.rejects(client.prove("vote", { a: new Array(2) }), /undefined/);
   await assert.rejects(client.prove("vote", { a: new Uint8Array(2) }), /typed array/);
@@ -163,7 +154,15 @@ test("sends nothing to other machines without encryption", () => {
   for (const url of ["http://127.0.0.1.proofs.example", "http://127.proofs.example", "http://localhost.proofs.example"]) {
     assert.throws(() => new Client({ url }), { code: "invalid_argument" });
   }
-  for (const url of ["localhost:8080", "127.0.0.1:8080", "https://a:99999", "https://u:secret@a", "https://a/#/tasks", "https://a?"]) {
+  for (const url of [
+    "proofs.example",
+    "localhost:8080",
+    "127.0.0.1:8080",
+    "https://a:99999",
+    "https://u:secret@a",
+    "https://a/#/tasks",
+    "https://a?",
+  ]) {
     assert.throws(() => new Client({ url }), { reason: "wrong_arguments", message: /^(?!.*secret)/ });
   }
   for (const url of ["https://proofs.example", "http://localhost:8080", "http://127.0.0.1:8080", "http://[::1]:8080"]) {
@@ -199,17 +198,12 @@ test("errors have their code, their place and the request's id", async () => {
 });
 
 test("a failed task is an error with its reason", async () => {
-  const client = await start(() => ({
-    status: 202,
-    body: task("failed", { error: { code: "unsatisfied", message: "line 7" } }),
-  }));
+  const client = await start(() => ({ status: 202, body: task("failed", { error: { code: "unsatisfied", message: "line 7" } }) }));
   await assert.rejects(client.prove("vote", { a: 1 }), { code: "unsatisfied", message: "line 7", taskId: "t1" });
 });
 
 test("can be cancelled, which cancels the task", async () => {
-  const client = await start(({ method }) =>
-    method === "GET" ? new Promise(() => {}) : { status: 202, body: task("running") },
-  );
+  const client = await start(({ method }) => (method === "GET" ? new Promise(() => {}) : { status: 202, body: task("running") }));
   const stop = new AbortController();
   const proof = client.prove("vote", { a: 1 }, { signal: stop.signal });
   await requests(2);
