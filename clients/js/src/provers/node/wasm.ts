@@ -14,8 +14,11 @@ import { machine, type Limits } from "./limits.js";
 import { wantedPath } from "./loaded.js";
 import { checkReplaceable, replaceFile } from "./outputs.js";
 
+// node/globals.ts says why Node's own DecompressionStream does not do.
 const AS_IN_BROWSERS = `globalThis.self = require("node:worker_threads").parentPort;
-globalThis.crypto ??= require("node:crypto").webcrypto;`;
+globalThis.DecompressionStream = function () {
+  return require("node:stream").Duplex.toWeb(require("node:zlib").createGunzip());
+};`;
 
 const startWorker: StartWorker = (onMessage, onFailure) => {
   const fail = (what: unknown) => onFailure(new ZkpError("crashed", `a worker of the prover has ended: ${what}`));
