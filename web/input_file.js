@@ -16,7 +16,7 @@ async function readAll(stream) {
   const pieces = [];
   for (let size = 0; size <= MAX_BYTES;) {
     const { done, value } = await reader.read().catch(() => {
-      throw new Error("This file is damaged or incomplete.");
+      throw new Error("This file is damaged, incomplete, or gzip in several parts, which you must unpack first.");
     });
     if (done) return new Blob(pieces);
     pieces.push(value);

@@ -6,7 +6,8 @@ logs=$top/build/ci
 mkdir -p "$logs"
 source scripts/lib/conda.sh
 PATH=$top/build/python/bin:$PATH
-export NODE_OPTIONS=--test-reporter=tap # The summaries read this format.
+# The summaries read this format. Node refuses the option if it comes twice.
+[[ ${NODE_OPTIONS:-} == *--test-reporter* ]] || export NODE_OPTIONS="${NODE_OPTIONS:-} --test-reporter=tap"
 
 say() { printf '%s %s\n' "$(date +%H:%M:%S)" "$*"; }
 

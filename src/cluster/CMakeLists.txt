@@ -6,7 +6,7 @@ zkp_module(cluster/task DEPS base/crypto base/log statement)
 zkp_module(cluster/protocol_version DEPS base)
 zkp_module(cluster/store DEPS cluster/task)
 zkp_module(cluster/store/testing DEPS cluster/store)  # the conformance suite, and stores that fail
-zkp_module(cluster/store/sqlite DEPS cluster/store SQLite::SQLite3 TEST_DEPS cluster/store/testing)
+zkp_module(cluster/store/sqlite DEPS cluster/store ${SQLite3_LIBRARIES} TEST_DEPS cluster/store/testing)
 zkp_module(cluster/store/memory DEPS cluster/store/sqlite cluster/store/testing)  # only for tests
 zkp_module(cluster/store/postgres
   DEPS cluster/protocol_version io/s3 cluster/store PostgreSQL::PostgreSQL

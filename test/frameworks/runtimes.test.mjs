@@ -16,6 +16,8 @@ test("other runtimes", onlyOurs, async (t) => {
   const project = await installApplication(t, "runtimes");
   project.write({ ...recipeFiles("prove.mjs", "handler.mjs"), "where.mjs": WHERE });
   await project.run("(cd node_modules/bun && node install.js); (cd node_modules/deno && node install.cjs)");
+  // The key is gzip in two parts, which only the runtime's zlib reads.
+  await project.run("{ head -c 999 product.zkey | gzip; tail -c +1000 product.zkey | gzip; } >packed; mv packed product.zkey");
   project.env.PATH = `${project.path("node_modules/.bin")}:${project.env.PATH}`;
   const printed = async (commands) => JSON.parse((await project.run(commands)).stdout);
 

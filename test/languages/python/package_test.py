@@ -340,7 +340,7 @@ def test_a_cancelled_coroutine_has_stopped_its_proof():
 def test_proves_during_an_exit_that_starts_no_threads():
     script = """if True:
         import _thread, atexit, sys, zkp_network
-        def refuse(*_): raise RuntimeError("can't create new thread at interpreter shutdown")
+        def refuse(*_): raise PythonFinalizationError
         _thread.start_new_thread = refuse
         atexit.register(lambda: print(*zkp_network.full_prove({"x": 5, "y": 7}, *sys.argv[1:]).public_signals, "ssl" in sys.modules))"""
     assert run(sys.executable, "-c", script, *PRODUCT) == "178 False\n"

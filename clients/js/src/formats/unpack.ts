@@ -1,10 +1,11 @@
 // Recognizes and unpacks compressed files. src/files does the same for the program zkp and the network.
 import { ZkpError } from "../base/errors.js";
 
-const MAX_UNPACKED_BYTES = 2 ** 32 - 1;
+const MAX_UNPACKED_BYTES = 2 ** 32 - 1; // unpack() holds the content in memory.
 const MAX_WRAPPINGS = 3;
 export const HEAD_BYTES = 512;
 
+const IN_BROWSERS = ". Browsers also refuse gzip in several parts, which bgzip writes: unpack that first";
 const GZIP = "\x1f\x8b";
 const onlyGzip = (name: string): string => `compressed with ${name}, but JavaScript reads only gzip: use \`${name} -d\``;
 const OTHER_FILES: [RegExp, string][] = [
@@ -42,7 +43,7 @@ async function* gunzip(pieces: AsyncIterator<Uint8Array>, name: string): AsyncGe
   try {
     yield* readPieces(packed.pipeThrough(new DecompressionStream("gzip")));
   } catch (cause) {
-    const message = `${name} is compressed with gzip, but damaged or incomplete: download it again`;
+    const message = `${name} is compressed with gzip, but damaged or incomplete: download it again${IN_BROWSERS}`;
     throw unreadable ?? new ZkpError("invalid_argument", message, { cause, reason: "damaged_file" });
   }
 }

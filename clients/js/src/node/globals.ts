@@ -1,5 +1,5 @@
-// The classes that Node has as globals, for where a test runner has taken them away, as Jest does for jsdom. build.mjs makes
-// each use of such a name in the files for Node refer to this module. No global is changed.
+// Stands in for globals of Node that do too little, or that a test runner has taken away, as Jest does for jsdom. build.mjs
+// makes each use of such a name in the files for Node refer to this module. No global is changed.
 import buffer from "node:buffer";
 import { webcrypto } from "node:crypto";
 import { Duplex } from "node:stream";

@@ -17,8 +17,3 @@ def _stop_jobs() -> None:
     has_begun.set()
     for stop in stoppers.get().copy():
         stop()
-
-
-def is_under_way() -> bool:
-    """Python starts no thread once the main one has ended."""
-    return has_begun.is_set() or not threading.main_thread().is_alive()

@@ -13,7 +13,6 @@ from urllib.parse import urlsplit
 
 lazy import requests
 
-from . import _exit
 from ._connections import Connections, is_untrusted
 from ._errors import LostCursorError, ZkpError, ZkpWarning, make_error
 from ._stop import Stop
@@ -150,9 +149,7 @@ class Gateway:
             try:
                 # OpenTelemetry finds the caller's span in the context.
                 threading.Thread(target=contextvars.copy_context().run, args=[send], name="zkp-network", daemon=True).start()
-            except RuntimeError:
-                if not _exit.is_under_way():
-                    raise
+            except PythonFinalizationError:
                 send()
             while not wait([outcome], _POLL_SECONDS).done:
                 stop.check()

@@ -7,7 +7,6 @@ from _queue import SimpleQueue  # gevent replaces the class of this name in the 
 from collections.abc import Callable
 from typing import Any
 
-from . import _exit
 from ._forks import PerProcess
 
 _MAX_IDLE_THREADS = 16
@@ -74,9 +73,7 @@ def start(task: Callable[[], None]) -> None:
         tasks = SimpleQueue()
         try:
             _unpatched("start_new_thread")(_serve, (tasks,))
-        except RuntimeError:
-            if not _exit.is_under_way():
-                raise
+        except PythonFinalizationError:
             task()
             return
     tasks.put(task)

@@ -1,7 +1,6 @@
 #include "cluster/worker/sandbox/sandbox.h"
 
 #include <csignal>
-#include <fcntl.h>
 #include <functional>
 #include <future>
 #include <semaphore>
@@ -116,11 +115,6 @@ TEST_F(SandboxTest, LibrariesMayUseTheOlderCallsForFiles) {
     struct stat status{};
     for (const int call : {SYS_stat, SYS_lstat})
       EXPECT_EQ(::syscall(call, worker_.c_str(), &status), 0);
-    const auto open = [](const std::filesystem::path& path) {
-      return base::Descriptor(static_cast<int>(::syscall(SYS_open, path.c_str(), O_RDONLY)));
-    };
-    EXPECT_GE(open(worker_).get(), 0);
-    if (landlock_.files) EXPECT_LT(open(file_).get(), 0);
   });
 }
 #endif

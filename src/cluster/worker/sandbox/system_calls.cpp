@@ -44,7 +44,7 @@ constexpr int kHarmless[] = {
     SCMP_SYS(mkdirat), SCMP_SYS(rename), SCMP_SYS(renameat), SCMP_SYS(unlink), SCMP_SYS(unlinkat),
     SCMP_SYS(rmdir),
     // Libraries that were built for an older glibc, such as conda's libstdc++, use these instead.
-    SCMP_SYS(open), SCMP_SYS(stat), SCMP_SYS(lstat),
+    SCMP_SYS(stat), SCMP_SYS(lstat),
     // These wait for events.
     SCMP_SYS(epoll_create1), SCMP_SYS(epoll_ctl), SCMP_SYS(epoll_wait), SCMP_SYS(epoll_pwait),
     SCMP_SYS(poll), SCMP_SYS(ppoll), SCMP_SYS(eventfd2), SCMP_SYS(pipe2), SCMP_SYS(timerfd_create),
