@@ -120,6 +120,9 @@ class FakeCluster:
                 "leader_id": "coordinator-1", "commit_index": 7,
                 "applied_index": 6 if is_bad and "lags" in self.faults else 7}})
         if path == "/metrics" and node.startswith("worker"):
+            if is_bad and "dies" in self.faults and NEW in self.running()["api-gateway"]:
+                self.stop(node)
+                raise Failed("no connection")
             failed = 3 if is_bad and "fails" in self.faults else 0
             return (f'zkp_worker_attempts_total{{outcome="succeeded"}} 9\n'
                     f'zkp_worker_attempts_total{{outcome="failed"}} {failed}\n'
@@ -223,6 +226,7 @@ class DeploymentTest(unittest.TestCase):
                 ("rolling", "silent", "worker-3: registers as 1.0.1: not within 30 s"),
                 ("rolling", "lies", "worker-3 is quarantined"),
                 ("rolling", "lags", "coordinator-2: follows: not within 30 s"),
+                ("canary", "dies", "worker-3 has ended"),
                 ("canary", "fails", "more of the new workers' attempts fail"),
                 ("canary", "errors", "more than 1 % of the new gateway's answers are 5xx")):
             status, outcome, cluster = self.deploy(mode, faults=(fault,))

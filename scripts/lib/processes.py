@@ -236,7 +236,11 @@ class Processes:
                      if one["id"] == worker), ("unknown", ""))
 
     def _attempts(self, workers):
-        metrics = "".join(self._ask(worker, "/metrics") for worker in workers)
+        try:
+            metrics = "".join(self._ask(worker, "/metrics") for worker in workers)
+        except Unanswered:
+            self._check(workers)  # It tells why a worker has ended, and curl does not.
+            raise
         return counts_of(metrics, "zkp_worker_attempts_total")
 
     def _gateway_metrics(self, version):
