@@ -150,9 +150,10 @@ def test_repeats_a_part_and_a_lost_upload(drive, proxy):
     assert drive.result("prove")["public_signals"] == ["178"]
 
 
-def test_uploads_a_key_at_most_three_times(drive, proxy):
-    proxy.faults = [("PUT /api/v1/circuits/.*", LOST_UPLOAD)] * 3
+def test_uploads_a_lost_key_again_but_not_for_ever(drive, proxy):
+    proxy.faults = [("PUT /api/v1/circuits/.*", LOST_UPLOAD)] * 64
     assert drive.error("register", **PRODUCT)["reason"] == "upload_lost"
+    assert proxy.faults == []
 
 
 def test_calls_with_one_witness_get_a_task_each(drive):

@@ -120,7 +120,7 @@ func (c *Client) RegisterWithTiming(ctx context.Context, name string, wasm, zkey
 		Warnings    []struct{ Detail string }
 	}
 	uploads := []*upload{{kind: "wasm", content: wasm}, {kind: "zkey", content: zkey}}
-	err = c.withUploads(ctx, uploads, roundsForCircuits, progress, func() error {
+	err = c.withUploads(ctx, uploads, progress, func() error {
 		var body bytes.Buffer
 		form := multipart.NewWriter(&body)
 		for _, u := range uploads {

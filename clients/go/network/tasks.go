@@ -170,7 +170,7 @@ func (c *Client) submitWitness(ctx context.Context, s *submission, witness io.Re
 			c.discard(ctx, "/uploads/"+u.id)
 		}
 	}()
-	err := c.withUploads(ctx, []*upload{u}, roundsForWitnesses, s.progress, func() error {
+	err := c.withUploads(ctx, []*upload{u}, s.progress, func() error {
 		s.UploadID = u.id
 		return c.submit(ctx, s, &t)
 	})

@@ -18,10 +18,9 @@ import (
 )
 
 const (
-	// Calls with the same witness share an upload, and in each round only one of them gets it.
-	roundsForWitnesses = 64
-	roundsForCircuits  = 3
-	copiedAtOnce       = 1 << 20
+	// Calls with the same file share an upload, and in each round only one of them gets it.
+	rounds       = 64
+	copiedAtOnce = 1 << 20
 )
 
 // upload is a file that goes to the gateway in parts. The gateway knows an open upload by the
@@ -33,7 +32,7 @@ type upload struct {
 }
 
 // withUploads sends the files, and then calls use, which needs their ids.
-func (c *Client) withUploads(ctx context.Context, uploads []*upload, rounds int, progress zkp.Progress, use func() error) error {
+func (c *Client) withUploads(ctx context.Context, uploads []*upload, progress zkp.Progress, use func() error) error {
 	attempt := func() error {
 		for _, u := range uploads {
 			if err := c.sendFile(ctx, u, progress); err != nil {

@@ -53,11 +53,15 @@ test("a smaller witness, and a compressed one, go in one request", async () => {
 test("an upload that the server loses is sent again, but not for ever", async () => {
   let losses;
   const client = await startWithUploads(({ url }, parts) => void (!url.includes("/uploads") && losses-- > 0 && parts.clear()));
-  losses = 3;
+  losses = 64;
   await assert.rejects(client.register("vote", new Blob(["wasm"]), witness), { reason: "upload_lost" });
-  assert.equal(sent("PUT", "/parts/").length, 9);
+  assert.equal(sent("PUT", "/parts/").length, 64 * 3);
   losses = 1;
   assert.equal((await client.proveWitness("vote", witness, { idempotencyKey: "a" })).circuit, sha256(witness));
+});
+
+test("a folder is no outage", async () => {
+  await assert.rejects((await startWithUploads()).proveWitness("vote", scratch), { reason: "io_error" });
 });
 
 test("a file that becomes shorter is an error", async () => {

@@ -180,12 +180,13 @@ base::Result<Json> ApiClient::call(const Request& request) const {
     auto answer = call_once(request);
     // The retry time counts from the end of the first call, which may have been a long poll.
     if (first) end = steady_clock::now() + kRetryTime;
-    const bool again = !answer.ok() && answer.error().code == ErrorCode::unavailable &&
-                       steady_clock::now() < end && !request.stop.stop_requested();
-    if (!again) return answer;
+    if (answer.ok() || steady_clock::now() >= end || request.stop.stop_requested()) return answer;
+    const ErrorCode code = answer.error().code;
+    const bool is_busy = code == ErrorCode::resource_exhausted && request.can_repeat;
+    if (code != ErrorCode::unavailable && !is_busy) return answer;
     if (first)
       fmt::print(stderr, "Waiting for the network: {}\n", cli::printable(answer.error().message));
-    std::this_thread::sleep_for(kPause);
+    std::this_thread::sleep_for(is_busy ? 10 * kPause : kPause);
   }
 }
 
@@ -243,6 +244,10 @@ base::Result<Json> ApiClient::wait_for_task(const std::string& task_id, int time
               .timeout_s = step + 30,
               .stop = stop});
     if (!task.ok() && task.error().code == ErrorCode::cancelled) break;
+    if (!task.ok() && task.error().code == ErrorCode::unavailable) {
+      return Error{ErrorCode::unavailable,
+                   fmt::format("{}\nThe task continues. {}", task.error().message, how_to_go_on)};
+    }
     if (!task.ok() || !is_under_way(*task)) return task;
     if (const std::string why = reason_for_waiting(*task);
         std::exchange(last_reason, why) != why && !why.empty()) {

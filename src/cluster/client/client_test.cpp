@@ -60,7 +60,9 @@ class ClientTest : public testing::Test {
                 });
     router_.add("DELETE", "/task",
                 [this](const http::Request&) -> Awaitable<base::Result<Response>> {
-                  ++request_count_;
+                  if (++request_count_ == 3)
+                    co_return base::Error{base::ErrorCode::resource_exhausted, "busy"};
+                  if (request_count_ == 4) co_return json(200, "{}");
                   co_return base::Error{base::ErrorCode::unavailable, "the answer is lost"};
                 });
     router_.add_streamed(
@@ -169,10 +171,11 @@ TEST_F(ClientTest, WaitsForANetworkThatStarts) {
   EXPECT_EQ(failures_, 0);
 }
 
-TEST_F(ClientTest, SendsAChangeOnce) {
+TEST_F(ClientTest, SendsAChangeOnceUnlessItCanBeRepeated) {
   const auto answer = client().call({.method = "DELETE", .target = "/task"});
   EXPECT_EQ(answer.error().message, "the answer is lost");
   EXPECT_EQ(request_count_, 1);
+  EXPECT_TRUE(client().call({.method = "DELETE", .target = "/task", .can_repeat = true}).ok());
 }
 
 TEST_F(ClientTest, KnowsALostUploadOnlyByItsReason) {

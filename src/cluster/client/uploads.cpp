@@ -20,9 +20,9 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr unsigned kPartsAtATime = 3;
-// A round uploads the files and sends the request. Clients with the same witness share one upload,
+// A round uploads the files and sends the request. Clients with the same file share one upload,
 // which only one request can use, so the others need another round.
-constexpr int kMaxRoundsForInputs = 64, kMaxRoundsForCircuits = 3;
+constexpr int kMaxRounds = 64;
 
 bool is_input(const io::Part& file) { return file.name == "witness" || file.name == "share"; }
 
@@ -204,8 +204,6 @@ class Uploader {
 base::Result<Json> send_with_uploads(const ApiClient& api, const io::HttpRequest& request,
                                      const std::function<base::Result<Json>(io::HttpRequest)>& send,
                                      const UploadOptions& options) {
-  const int max_rounds =
-      std::ranges::any_of(request.parts, is_input) ? kMaxRoundsForInputs : kMaxRoundsForCircuits;
   for (int round = 1;; ++round) {
     Uploader uploader(api, request, options);
     if (!uploader.has_work()) return send(request);
@@ -213,7 +211,7 @@ base::Result<Json> send_with_uploads(const ApiClient& api, const io::HttpRequest
     if (uploader.is_unsupported()) return send(request);
     auto answer = changed.ok() ? send(*std::move(changed)) : changed.error();
     // Start another round if the upload is lost, as when another client has used the same file.
-    if (answer.ok() || round == max_rounds || answer.error().reason != base::Reason::upload_lost)
+    if (answer.ok() || round == kMaxRounds || answer.error().reason != base::Reason::upload_lost)
       return answer;
   }
 }

@@ -31,7 +31,8 @@ const char* advice_for(curl::TransferError::Kind kind, bool https) {
     case curl::TransferError::Kind::timed_out:
       return "The gateway has not started or is overloaded, or a firewall blocks the connection";
     default:
-      return https ? "Does this port expect http://?" : "Does this port expect https://?";
+      return https ? "Has the server ended, or does this port expect http://?"
+                   : "Has the server ended, or does this port expect https://?";
   }
 }
 

@@ -44,7 +44,7 @@ struct HttpRequest {
   std::vector<Part> parts = {};  // If set, they replace `body`, as multipart/form-data.
   std::string_view bytes = {};   // If set, they replace `body`, as application/octet-stream.
   std::string idempotency_key = {};
-  bool can_repeat = false;  // If true, even a POST without an idempotency key is retried.
+  bool can_repeat = false;  // If true, it is retried without an idempotency key, and after 429.
   int timeout_s = 30;       // The maximum time without progress.
   std::stop_token stop = {};
   // If set, a stop request still waits up to 5 s for the answer to a request that was sent

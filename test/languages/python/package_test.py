@@ -337,6 +337,17 @@ def test_a_cancelled_coroutine_has_stopped_its_proof():
     asyncio.run(main())
 
 
+def test_a_fork_waits_until_another_thread_has_imported_requests():
+    script = """if True:
+        import os, sys, threading, zkp_network._connections as connections
+        importing = threading.Event()
+        sys.addaudithook(lambda event, details: event == "import" and details[0] == "urllib3" and importing.set())
+        threading.Thread(target=connections._new_session).start()
+        importing.wait()
+        if os.fork() == 0: print(hasattr(sys.modules["requests"], "Session"))"""
+    assert run(sys.executable, "-c", script) == "True\n"
+
+
 def test_proves_during_an_exit_that_starts_no_threads():
     script = """if True:
         import _thread, atexit, sys, zkp_network

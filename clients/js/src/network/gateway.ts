@@ -97,6 +97,9 @@ export class Gateway {
         }
       } catch (cause) {
         if (cause instanceof ZkpError || init.signal?.aborted) throw cause;
+        if (((cause as Error).cause as Error | undefined)?.name === "NotReadableError") {
+          throw new ZkpError("invalid_argument", "a file of the request is a folder, or has changed", { cause, reason: "io_error" });
+        }
         error = new ZkpError("unreachable", `${this.url} does not answer`, { cause });
       }
       if (attempt === RETRIES_AFTER_MS.length) {

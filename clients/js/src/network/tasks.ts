@@ -87,9 +87,10 @@ export function taskError({ error, task_id: taskId }: Task): ZkpError {
 }
 
 async function waitForEnd(gateway: Gateway, task: Task, { signal, onProgress }: ProveOptions): Promise<Task> {
+  const withId = (error: unknown) => Promise.reject(error instanceof ZkpError ? Object.assign(error, { taskId: task.task_id }) : error);
   while (["pending", "assigned", "running"].includes(task.status)) {
     onProgress?.(task.progress);
-    task = await gateway.call<Task>(`${taskPath(task.task_id)}?wait=${onProgress ? "500ms" : "30s"}`, { signal });
+    task = await gateway.call<Task>(`${taskPath(task.task_id)}?wait=${onProgress ? "500ms" : "30s"}`, { signal }).catch(withId);
   }
   return task;
 }

@@ -9,9 +9,8 @@ import { withJson, type Gateway } from "./gateway.js";
 /** A file of up to this size goes into the request that uses it. */
 export const MAX_INLINE_BYTES = 8 * 2 ** 20;
 const PARTS_AT_ONCE = 2;
-/** Processes with the same witness share an upload, and in each round only one of them gets it. */
-const ROUNDS_FOR_WITNESSES = 64;
-const ROUNDS_FOR_OTHERS = 3;
+/** Processes with the same file share an upload, and in each round only one of them gets it. */
+const ROUNDS = 64;
 
 export interface FileToUpload {
   kind: "witness" | "share" | "zkey" | "r1cs" | "wasm" | "sym";
@@ -96,7 +95,6 @@ export function withUploads<Result>(
   use: (ids: string[]) => Promise<Result>,
 ): Promise<Result> {
   const { signal } = options;
-  const rounds = files[0].kind === "witness" ? ROUNDS_FOR_WITNESSES : ROUNDS_FOR_OTHERS;
   return inTurn([gateway.url, ...files.map(({ sha256 }) => sha256)].join(" "), async () => {
     for (let round = 1; ; ++round) {
       signal?.throwIfAborted();
@@ -106,7 +104,7 @@ export function withUploads<Result>(
         await sendMissing(gateway, files, uploads, options);
         return await use(uploads.map(({ upload_id }) => upload_id));
       } catch (error) {
-        if (round < rounds && blameOf(error).reason === "upload_lost") continue;
+        if (round < ROUNDS && blameOf(error).reason === "upload_lost") continue;
         const useless = uploads.filter((_, i) => !isWorthKeeping(files[i], error, signal));
         await Promise.all(useless.map((upload) => gateway.discard(uploadPath(upload))));
         throw error;

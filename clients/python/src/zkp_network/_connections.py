@@ -1,6 +1,7 @@
 """The connections to a gateway. requests is imported at the first request, because it imports ssl, which gevent must patch before."""
 
 import os
+import threading
 from typing import Any
 lazy import ssl
 
@@ -11,8 +12,15 @@ from ._forks import PerProcess
 _OWNER = "_zkp_network_process"  # This attribute of a user's session names the process that has opened its connections.
 
 
+# A fork waits for the import of requests, because the child would inherit the import's lock without its thread.
+_importing = threading.Lock()
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_importing.acquire, after_in_parent=_importing.release, after_in_child=_importing.release)
+
+
 def _new_session() -> requests.Session:
-    return requests.Session()
+    with _importing:
+        return requests.Session()
 
 
 def _close_connections(session: requests.Session) -> None:

@@ -68,7 +68,7 @@ def _error_of(response: requests.Response, is_submission: bool) -> ZkpError:
             line = f"{wrong['pointer']}: {wrong['detail']}"
             if wrong["detail"] == message:
                 message = line
-            elif line != problem["detail"]:
+            elif line.removeprefix("/") != problem["detail"].removeprefix("/"):
                 message += f"\n{line}"
         error = make_error(problem["type"].removeprefix(_PROBLEM_PREFIX), message, problem.get("reason"), problem.get("subject"))
         if isinstance(error, LostCursorError):

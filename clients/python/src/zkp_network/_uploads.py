@@ -10,9 +10,8 @@ from ._gateway import Gateway
 from ._stop import Stop
 from ._values import File, Progress, read, unreadable
 
-# Calls with the same witness share an upload, and in each round only one of them gets it.
-_ROUNDS_FOR_WITNESSES = 64
-_ROUNDS_FOR_CIRCUITS = 3
+# Calls with the same file share an upload, and in each round only one of them gets it.
+_ROUNDS = 64
 _HASHED_AT_ONCE = 1 << 20
 
 
@@ -44,9 +43,8 @@ class Uploads:
     def send(self, files: dict[str, File], use: Callable[[dict[str, str]], dict[str, Any]]) -> dict[str, Any]:
         """Uploads the files, and returns the result of `use`, which gets the ids of the uploads."""
         readers = {kind: _Reader(file, kind) for kind, file in files.items()}
-        rounds = _ROUNDS_FOR_WITNESSES if "witness" in files else _ROUNDS_FOR_CIRCUITS
         try:
-            for _ in range(rounds - 1):
+            for _ in range(_ROUNDS - 1):
                 try:
                     return use(self._send_files(readers))
                 except ZkpError as error:

@@ -108,7 +108,7 @@ impl Client {
         if self.allow_insecure_setup.unwrap_or_else(switches::allows_insecure_setup) {
             url += "?allow_insecure_setup=true";
         }
-        let registered: Registered = uploads::until_used(uploads::ROUNDS_FOR_CIRCUITS, || async {
+        let registered: Registered = uploads::until_used(|| async {
             let mut parts =
                 Vec::from_iter(timing.map(|timing| ("timing".into(), timing.to_string())));
             for (kind, file) in [("wasm", wasm), ("zkey", zkey)] {

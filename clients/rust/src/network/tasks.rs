@@ -193,7 +193,7 @@ impl Client {
         options: Options<'_>,
     ) -> Result<(Task, Cleanup)> {
         let (key, timing) = (idempotency_key(options)?, uniform_if_asked(self.timing)?);
-        uploads::until_used(uploads::ROUNDS_FOR_WITNESSES, || async {
+        uploads::until_used(|| async {
             let mut upload =
                 Upload::begin(&self.gateway, "witness", Some(circuit), witness).await?;
             // A witness is secret, so after a failure it does not wait to expire.

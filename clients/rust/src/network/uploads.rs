@@ -14,9 +14,8 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncSeek, AsyncSeekExt};
 use super::gateway::Gateway;
 use crate::{Code, Error, Reason, Result, Stage};
 
-/// Calls with the same witness share an upload, and in each round only one of them gets it.
-pub const ROUNDS_FOR_WITNESSES: usize = 64;
-pub const ROUNDS_FOR_CIRCUITS: usize = 3;
+/// Calls with the same file share an upload, and in each round only one of them gets it.
+const ROUNDS: usize = 64;
 const HASHED_AT_ONCE: u64 = 1 << 20;
 
 /// A function that gets the finished fraction of a stage.
@@ -145,10 +144,9 @@ impl<'a> Upload<'a> {
 
 /// Repeats `round`, which uploads files and uses them, while the gateway loses one of the uploads.
 pub async fn until_used<T, Round: Future<Output = Result<T>>>(
-    rounds: usize,
     round: impl Fn() -> Round,
 ) -> Result<T> {
-    for _ in 1..rounds {
+    for _ in 1..ROUNDS {
         match round().await {
             Err(error) if error.reason == Some(Reason::UploadLost) => {}
             result => return result,

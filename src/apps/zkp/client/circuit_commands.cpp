@@ -160,6 +160,7 @@ base::Result<cli::Json> send_files(const cluster::client::ApiClient& api,
     const auto check_s = static_cast<int>(file.text().size() >> 21);
     request.timeout_s += std::min(check_s, INT_MAX - std::max(request.timeout_s, 0));
   }
+  request.can_repeat = true;  // The same files give the same version.
   cli::ProgressLine line(options.name);
   request.progress = [&](double sent) {
     line.show(sent, sent < 1 ? "sent" : "sent; the network checks the files");
