@@ -2,6 +2,7 @@
 
 import contextlib
 import json
+import sysconfig
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -161,6 +162,8 @@ def test_numbers_of_other_libraries_keep_their_values_or_are_named(script):
 
 
 def test_pyinstaller_packs_the_prover(tmp_path):
+    if not Path(*sysconfig.get_config_vars("LIBDIR", "INSTSONAME")).exists():
+        pytest.skip("PyInstaller needs Python's shared library, which this Python lacks")
     files = [str(TOP / f"test/data/product.{kind}") for kind in ("zkey", "wtns")]
     (tmp_path / "app.py").write_text(f"import zkp_network\nprint(*zkp_network.prove(*{files}).public_signals)")
     run(HOSTS_PYTHON, "-m", "PyInstaller", "app.py", cwd=tmp_path)
