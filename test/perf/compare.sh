@@ -24,8 +24,8 @@ tasks_per_second() {
   "$1/scripts/cluster" up >"$work/up.log" || { cat "$work/up.log" >&2; return 1; }
   ZKP_API_KEY=$("$1/scripts/cluster" key)
   export ZKP_API_KEY
-  "$load" --count 1 --rate 1 >/dev/null
-  "$load" --concurrency 8 --duration 5 --json | jq .completed_per_second
+  "$load" --url "http://127.0.0.1:$ZKP_CLUSTER_PORT" --count 1 --rate 1 >/dev/null
+  "$load" --url "http://127.0.0.1:$ZKP_CLUSTER_PORT" --concurrency 8 --duration 5 --json | jq .completed_per_second
   "$1/scripts/cluster" down >/dev/null
   rm -rf "$ZKP_CLUSTER_DIR"
 }
