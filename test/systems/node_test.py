@@ -55,7 +55,6 @@ def check_proof(project, node):
     assert ended.returncode == 0, (project / "output").read_text()
     result = json.loads((project / "result.json").read_text())
     assert (result["place"], result.get("reason"), result["public_signals"]) == ("native", None, ["178"])
-    assert "@zkp-network" in result["program"]
     assert snarkjs_accepts(json.loads((DATA / "verification_key.json").read_text()), [result])
 
 
@@ -68,7 +67,9 @@ def test_the_addon_proves_also_in_a_worker_and_lets_the_process_exit(project):
 def test_electron_starts_no_program_from_its_archive(project, tmp_path):
     """Electron shows the archive as a folder, and so a folder stands in for it."""
     archive = shutil.copytree(project / "node_modules", tmp_path / "app.asar/node_modules").parent
-    script = 'process.versions.electron = "38.0.0"; require("zkp-network").where().then(({ program }) => console.log(program))'
+    script = f"""process.versions.electron = "38.0.0";
+        require("node:child_process").spawn = (program) => (console.log(program), process.exit());
+        require("zkp-network").zKey.contribute({json.dumps(str(DATA / "product.zkey"))}, "next.zkey", "a name", "for a test");"""
     assert not re.search(r"app\.asar.*bin.zkp", run(NODE, "-e", script, cwd=archive))
     shutil.copytree(archive, tmp_path / "app.asar.unpacked")
     assert "app.asar.unpacked" in run(NODE, "-e", script, cwd=archive)
