@@ -325,7 +325,7 @@ void trace_signed_conversions() {
 }
 
 void trace_signed_slopes() {
-  Part part;
+  Coefficient part;
   for (const unsigned opposite : {0, 1}) {
     trace_signed("signed_chord", [&] {
       const Limbs x_a = input_digits(), x_b = input_digits();

@@ -538,7 +538,7 @@ class HttpGateway final : public Gateway {
   const Options options_;
   const Dependencies deps_;
   RequestMetrics request_metrics_;
-  Lanes lanes_;
+  LanePool lanes_;
   http::BlockingPool probe_pool_;
   std::mutex ready_mutex_;
   std::optional<Reply> ready_;

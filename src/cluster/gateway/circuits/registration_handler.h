@@ -34,7 +34,7 @@ class RegistrationHandler {
     const CircuitDirectory& directory;
     Registry& registry;
     Uploads& uploads;
-    Lanes& lanes;
+    LanePool& lanes;
   };
   RegistrationHandler(Options options, const Dependencies& deps)
       : options_(std::move(options)), deps_(deps) {}

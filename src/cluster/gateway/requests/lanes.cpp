@@ -6,7 +6,7 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-io::http::FairPool::Options pool_options(const Lanes::Options& options) {
+io::http::FairPool::Options pool_options(const LanePool::Options& options) {
   const std::size_t cores = std::max(1U, std::thread::hardware_concurrency());
   const std::size_t quick = options.quick_threads;
   // A project's heavy calls hold at most half of the 8 connections for queries.
@@ -25,6 +25,6 @@ io::http::FairPool::Options pool_options(const Lanes::Options& options) {
 
 }  // namespace
 
-Lanes::Lanes(const Options& options) : pool_(pool_options(options)) {}
+LanePool::LanePool(const Options& options) : pool_(pool_options(options)) {}
 
 }  // namespace zkp::cluster::gateway

@@ -23,14 +23,14 @@ inline constexpr std::size_t kMaxQuickBodyBytes = 16 << 10;
 // Runs the blocking calls of requests, with fair queuing among projects (decision 51 in
 // docs/decisions). In the lanes registration, statistics and cluster, a project has one call at a
 // time. Thread-safe.
-class Lanes {
+class LanePool {
  public:
   struct Options {
     std::size_t quick_threads;  // One project may use this many threads of the quick lane.
     std::size_t registrations;  // The number of threads of the registration lane.
     bool has_object_storage;
   };
-  explicit Lanes(const Options& options);
+  explicit LanePool(const Options& options);
 
   // Runs `function` on a thread of the lane, and returns an awaitable. `owner` names the project.
   template <class Function>

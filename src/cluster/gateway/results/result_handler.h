@@ -24,7 +24,7 @@ class ResultHandler {
   struct Dependencies {
     store::Store& store;
     ResultWriter::Sources results;
-    Lanes& lanes;
+    LanePool& lanes;
     StreamWatch& watch;
     Access& access;
     EventStreams& streams;

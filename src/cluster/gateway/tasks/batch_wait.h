@@ -28,7 +28,7 @@ class BatchWait {
   struct Dependencies {
     store::TaskStore& store;
     ResultWriter::Sources results;
-    Lanes& lanes;
+    LanePool& lanes;
     TaskWatch& watch;
     Access& access;
   };

@@ -41,7 +41,7 @@ class ProofHandler {
     const base::Clock& clock;
     Submissions& submissions;
     WitnessSubmissions& witnesses;
-    Lanes& lanes;
+    LanePool& lanes;
     TaskWatch& watch;
     Access& access;
     WaitReasons& wait_reasons;

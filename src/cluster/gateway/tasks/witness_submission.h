@@ -70,7 +70,7 @@ class WitnessSubmissions {
     const Fingerprints& fingerprints;
     Submissions& submissions;
     Uploads& uploads;
-    Lanes& lanes;
+    LanePool& lanes;
   };
   WitnessSubmissions(const Options& options, const Dependencies& deps)
       : options_(options), deps_(deps) {}

@@ -20,7 +20,7 @@ class UploadHandler {
     std::function<base::Result<store::Circuit>(const Request&, const std::string& name,
                                                statement::InputKind kind)>
         find_circuit;
-    Lanes& lanes;
+    LanePool& lanes;
   };
   explicit UploadHandler(Dependencies deps) : deps_(std::move(deps)) {}
 

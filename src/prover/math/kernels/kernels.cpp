@@ -23,7 +23,7 @@ namespace {
 using base::Error;
 using base::ErrorCode;
 
-struct Candidate {
+struct BackendChoice {
   Kernels kernels;
   bool (*runs_on)(const CpuFeatures& cpu);
   const char* needs;  // The required CPU features, for the error message.
@@ -33,37 +33,39 @@ struct Candidate {
 
 // The backends are listed from slowest to fastest.
 constexpr std::array kCandidates = {
-    Candidate{{"portable", Backend::portable}, [](const CpuFeatures&) { return true; }, "nothing"},
+    BackendChoice{
+        {"portable", Backend::portable}, [](const CpuFeatures&) { return true; }, "nothing"},
 #if defined(__aarch64__)
-    Candidate{{"arm64", Backend::arm64},
-              [](const CpuFeatures& cpu) { return cpu.arm64; },
-              "the ARM64 instruction set"},
+    BackendChoice{{"arm64", Backend::arm64},
+                  [](const CpuFeatures& cpu) { return cpu.arm64; },
+                  "the ARM64 instruction set"},
 #elif defined(__x86_64__)
-    Candidate{{"adx", Backend::adx},
-              [](const CpuFeatures& cpu) { return cpu.bmi2 && cpu.adx; },
-              "BMI2 and ADX"},
-    Candidate{{"avx2fma", Backend::avx2fma},
-              [](const CpuFeatures& cpu) { return cpu.avx2fma; },
-              "AVX2 and FMA",
-              [](const CpuFeatures& cpu) { return cpu.fast_fma; }},
-    Candidate{{"avx512f", Backend::avx512f},
-              [](const CpuFeatures& cpu) { return cpu.avx2fma && cpu.avx512f; },
-              "AVX2, FMA, and AVX-512 F and DQ"},
-    Candidate{{"avx512ifma", Backend::avx512ifma},
-              [](const CpuFeatures& cpu) { return cpu.avx512ifma; },
-              "AVX-512 F, DQ, VBMI2 and IFMA",
-              [](const CpuFeatures& cpu) { return cpu.fast_ifma; }},
+    BackendChoice{{"adx", Backend::adx},
+                  [](const CpuFeatures& cpu) { return cpu.bmi2 && cpu.adx; },
+                  "BMI2 and ADX"},
+    BackendChoice{{"avx2fma", Backend::avx2fma},
+                  [](const CpuFeatures& cpu) { return cpu.avx2fma; },
+                  "AVX2 and FMA",
+                  [](const CpuFeatures& cpu) { return cpu.fast_fma; }},
+    BackendChoice{{"avx512f", Backend::avx512f},
+                  [](const CpuFeatures& cpu) { return cpu.avx2fma && cpu.avx512f; },
+                  "AVX2, FMA, and AVX-512 F and DQ"},
+    BackendChoice{{"avx512ifma", Backend::avx512ifma},
+                  [](const CpuFeatures& cpu) { return cpu.avx512ifma; },
+                  "AVX-512 F, DQ, VBMI2 and IFMA",
+                  [](const CpuFeatures& cpu) { return cpu.fast_ifma; }},
 #elif defined(__wasm_relaxed_simd__)
-    Candidate{
+    BackendChoice{
         {"relaxed", Backend::relaxed}, [](const CpuFeatures& cpu) { return cpu.fused; }, "FMA"},
 #elif defined(__wasm__)
-    Candidate{{"simd128", Backend::simd128}, [](const CpuFeatures&) { return true; }, "nothing"},
+    BackendChoice{
+        {"simd128", Backend::simd128}, [](const CpuFeatures&) { return true; }, "nothing"},
 #endif
 };
 
 std::string names() {
   std::string text;
-  for (const Candidate& candidate : kCandidates) {
+  for (const BackendChoice& candidate : kCandidates) {
     if (!text.empty()) text += ", ";
     text += candidate.kernels.name;
   }
@@ -139,7 +141,7 @@ CpuFeatures detect_cpu() {
 base::Result<const Kernels*> choose_kernels(const CpuFeatures& cpu,
                                             std::string_view override_name) {
   const Kernels* fastest = nullptr;
-  for (const Candidate& candidate : kCandidates) {
+  for (const BackendChoice& candidate : kCandidates) {
     const bool runs = candidate.runs_on(cpu);
     if (runs && candidate.is_fast_on(cpu)) fastest = &candidate.kernels;
     if (override_name != candidate.kernels.name) continue;

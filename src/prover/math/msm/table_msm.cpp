@@ -14,16 +14,16 @@ namespace {
 constexpr std::size_t kMaxPlannedBits = 16, kMaxTableWindowBits = 18;
 
 // The number of halves of scalars that are not 0, and the sum of their bit lengths.
-struct Halves {
+struct ScalarHalves {
   std::size_t count, total_bits;
 };
-Halves random_halves(std::size_t scalar_count) {
+ScalarHalves random_halves(std::size_t scalar_count) {
   return {2 * scalar_count, 2 * scalar_count * (kHalfBits - 3)};
 }
 
 // Predicts the time of an MSM, in the point additions of msm_cost(). A digit costs more than one of
 // those, because the table's points are not in the CPU's cache.
-double cost_of(const RowWindows& windows, const Halves& halves) {
+double cost_of(const RowWindows& windows, const ScalarHalves& halves) {
   constexpr double kDigitCost = 1.05;
   constexpr double kBucketCost = 2;
   constexpr double kWindowCost = 400;
@@ -38,7 +38,7 @@ double cost_of(const RowWindows& windows, const Halves& halves) {
          double(windows.per_row()) * (kBucketCost * double(windows.buckets()) + kWindowCost);
 }
 
-RowWindows cheapest_windows(std::size_t row_bits, const Halves& halves) {
+RowWindows cheapest_windows(std::size_t row_bits, const ScalarHalves& halves) {
   RowWindows cheapest{row_bits, 2};
   for (std::size_t bits = 3; bits <= std::min(row_bits, kMaxTableWindowBits); ++bits) {
     if (cost_of({row_bits, bits}, halves) < cost_of(cheapest, halves)) cheapest.window_bits = bits;

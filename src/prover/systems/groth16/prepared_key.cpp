@@ -8,7 +8,7 @@
 //   linear_check
 //   the baseline     its values, and its constants. Without a baseline, both arrays are empty.
 //   the sums          a, b, c and without_baseline
-// A sum begins with an array that has a TableShape for each of its Columns. Their numbers and points
+// A sum begins with an array that has a TableShape for each ColumnGroup in it. Their numbers and points
 // follow. Version 1 of the cache has a head of two numbers, no baseline, and other sums.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {

@@ -32,7 +32,7 @@ struct ValueNumbers {
 // Some points of a sum. Column i is multiplied by the scalar whose index is numbers[i] (see
 // ValueNumbers). `Points` is a vector in a new key, and a span of the cache in a key that was read.
 template <class Points>
-struct Columns {
+struct ColumnGroup {
   std::vector<std::uint32_t> numbers;
   Points points;  // The points are the rows of a math::PointTable with these row_bits.
   std::size_t row_bits = math::kMaxRowBits;
@@ -61,9 +61,9 @@ struct Baseline {
 
 template <template <class> class List>
 struct BasicPreparedKey {
-  // A sum without any Columns is missing, and is computed with the key's own points.
+  // A sum without a ColumnGroup is missing, and is computed with the key's own points.
   template <class Point>
-  using Sum = std::vector<Columns<List<Point>>>;
+  using Sum = std::vector<ColumnGroup<List<Point>>>;
 
   Sum<G1Affine> a, c;
   Sum<G2Affine> b;

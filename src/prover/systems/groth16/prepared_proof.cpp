@@ -79,7 +79,7 @@ class PreparedSums {
         {.sum = proof_.c, .points = key_.h, .scalars = h->quotient(), .scalars_owner = h});
   }
 
-  // Each of the Columns of a prepared sum is one MSM. They count as equal parts of the progress.
+  // Each ColumnGroup of a prepared sum is one MSM. They count as equal parts of the progress.
   template <class Params>
   base::Status add(ProofPhase phase, math::JacobianPoint<Params>& point,
                    const PreparedKey::Sum<math::AffinePoint<Params>>& tables,

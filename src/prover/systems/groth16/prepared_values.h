@@ -5,7 +5,7 @@
 // This header selects the scalars for the sums of a prepared key.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
-// The scalars of some Columns that are not 0, and their columns.
+// The scalars of a ColumnGroup that are not 0, and their columns.
 struct Selection {
   base::SecretVector<std::uint32_t> columns;
   base::SecretVector<math::Uint256> scalars;

@@ -18,7 +18,7 @@ constexpr std::uint32_t kMaxLocals = 10'000;
 constexpr std::uint32_t kMaxStack = 55'000;
 static_assert(kMaxLocals + kMaxStack + 2 < UINT16_MAX, "each of them has a register");
 constexpr std::size_t kMaxBlocks = 1'000'000;
-// Only this many values at the top of the operand stack may be deferred (see Value), so that the
+// Only this many values at the top of the operand stack may be deferred (see StackValue), so that the
 // work for an instruction does not grow with the stack.
 constexpr std::size_t kMaxDeferred = 64;
 // The limit for a whole translated program. A .wasm of 6 MB gives 142,000 instructions.
@@ -74,13 +74,13 @@ constexpr bool is_binary_integer(std::uint8_t code) {
 // A value on WebAssembly's operand stack, as the sum of a register and an offset. Each position on
 // the stack has its own register, but a value can be deferred: it then refers to register 0 or a
 // local, or has an offset. So constants, reading locals and adding constants cost no instruction.
-struct Value {
+struct StackValue {
   std::uint16_t reg = 0;
   std::int32_t offset = 0;
 };
 
 // Copies a value member by member. A processor stalls if one load reads several recent stores.
-void assign(Value& to, const Value& from) {
+void assign(StackValue& to, const StackValue& from) {
   to.reg = from.reg;
   to.offset = from.offset;
 }
@@ -90,16 +90,17 @@ std::int32_t wrap_to_i32(std::int64_t value) {
 }
 
 // Returns a `opcode` b if that needs no instruction. Most addresses are a register plus constants.
-[[gnu::always_inline]] inline std::optional<Value> folded(std::uint8_t opcode, const Value& a,
-                                                          const Value& b) {
+[[gnu::always_inline]] inline std::optional<StackValue> folded(std::uint8_t opcode,
+                                                               const StackValue& a,
+                                                               const StackValue& b) {
   if (opcode == Opcode::add_32 && (a.reg == 0 || b.reg == 0)) {
-    return Value{a.reg == 0 ? b.reg : a.reg, wrap_to_i32(std::int64_t{a.offset} + b.offset)};
+    return StackValue{a.reg == 0 ? b.reg : a.reg, wrap_to_i32(std::int64_t{a.offset} + b.offset)};
   }
   if (opcode == Opcode::subtract_32 && b.reg == 0) {
-    return Value{a.reg, wrap_to_i32(std::int64_t{a.offset} - b.offset)};
+    return StackValue{a.reg, wrap_to_i32(std::int64_t{a.offset} - b.offset)};
   }
   if (opcode == Opcode::multiply_32 && a.reg == 0 && (b.reg == 0 || a.offset == 1)) {
-    return Value{b.reg, wrap_to_i32(std::int64_t{a.offset} * b.offset)};
+    return StackValue{b.reg, wrap_to_i32(std::int64_t{a.offset} * b.offset)};
   }
   return std::nullopt;
 }
@@ -176,12 +177,12 @@ class FunctionTranslator {
   }
 
   // If the current block has no value to pop, sets has_underflow_ and returns 0.
-  Value pop() {
+  StackValue pop() {
     if (stack_.size() <= blocks_.back().height) {
       has_underflow_ = true;
       return {};
     }
-    Value value;
+    StackValue value;
     assign(value, stack_.back());
     stack_.pop_back();
     return value;
@@ -193,7 +194,7 @@ class FunctionTranslator {
     return reg;
   }
   // Pushes the sum of an operand that was popped and a constant.
-  void push(Value value) {
+  void push(StackValue value) {
     const std::uint16_t own = register_of(stack_.size());
     if (value.reg > locals_ && value.reg != own) {  // The register belongs to another position.
       move_last_use(own, {value.reg, 0});
@@ -202,12 +203,12 @@ class FunctionTranslator {
     stack_.push_back(value);
   }
 
-  void move(std::uint16_t to, const Value& value) {
+  void move(std::uint16_t to, const StackValue& value) {
     if (value.reg == to && value.offset == 0) return;
     emit({.kind = Kind::move, .to = to, .registers = {value.reg}, .offsets = {value.offset}});
   }
   // Returns the last instruction if it calculated this popped value, and otherwise null.
-  Instruction* source_of(const Value& value) {
+  Instruction* source_of(const StackValue& value) {
     if (position() == last_target_ || value.reg <= locals_ || value.offset != 0) return nullptr;
     Instruction& last = out_.back();
     const bool calculates = last.kind == Kind::integer || last.kind == Kind::load ||
@@ -215,7 +216,7 @@ class FunctionTranslator {
     return calculates && last.to == value.reg ? &last : nullptr;
   }
   // Moves a value that is not needed again, or redirects the instruction that calculated it.
-  void move_last_use(std::uint16_t to, const Value& value) {
+  void move_last_use(std::uint16_t to, const StackValue& value) {
     if (Instruction* source = source_of(value)) {
       source->to = to;
     } else {
@@ -224,7 +225,7 @@ class FunctionTranslator {
   }
   // Pops a condition, and returns a conditional jump whose target is not set yet.
   Instruction pop_jump(bool if_true) {
-    Value condition = pop();
+    StackValue condition = pop();
     if (const Instruction* source = source_of(condition); source != nullptr &&
                                                           source->kind == Kind::integer &&
                                                           source->detail == Opcode::is_zero_32) {
@@ -253,7 +254,7 @@ class FunctionTranslator {
   // a program does. They emit nothing and cannot exceed a limit, so they need none of the checks in
   // translate(). Whatever this loop leaves is translated by step().
   void fold_addresses() {
-    std::array<Value, 8> values;
+    std::array<StackValue, 8> values;
     std::size_t count = 0;
     WasmReader code = code_;
     while (count < values.size() && stack_.size() + count < kMaxDeferred) {
@@ -365,9 +366,9 @@ class FunctionTranslator {
         (void)pop();
         return {};
       case Opcode::select: {
-        const Value condition = pop();
-        const Value other = pop();
-        const Value value = pop();
+        const StackValue condition = pop();
+        const StackValue other = pop();
+        const StackValue value = pop();
         emit({.kind = Kind::select,
               .to = push(),
               .registers = {value.reg, other.reg, condition.reg},
@@ -384,7 +385,7 @@ class FunctionTranslator {
         return {};
       case Opcode::memory_grow: {
         (void)code_.byte();
-        const Value pages = pop();
+        const StackValue pages = pop();
         emit({.kind = Kind::memory_grow,
               .to = push(),
               .registers = {pages.reg},
@@ -473,7 +474,7 @@ class FunctionTranslator {
 
   // Pops the result of an enclosing block, and moves it to where the block's end expects it.
   void move_block_result(std::uint32_t depth) {
-    const Value value = pop();
+    const StackValue value = pop();
     move(register_of(blocks_[blocks_.size() - 1 - depth].height), value);
   }
 
@@ -509,7 +510,7 @@ class FunctionTranslator {
     // The result is moved only if the branch is taken, and stays on the stack.
     emit(pop_jump(false));
     const std::uint32_t around = position() - 1;
-    const Value result = pop();
+    const StackValue result = pop();
     move(register_of(block->height), result);
     stack_.push_back(result);
     jump_to(*block, {.kind = Kind::jump});
@@ -521,7 +522,7 @@ class FunctionTranslator {
   base::Status jump_by_table() {
     const std::uint32_t count = code_.u32();
     if (count > kMaxBlocks) return module_over_limit("a table of branches", count, kMaxBlocks);
-    const Value index = pop();
+    const StackValue index = pop();
     const std::uint16_t kept = register_of(stack_.size() + 1);
     move(kept, index);
     for (std::uint32_t i = 0; i < count && !code_.failed(); ++i) {
@@ -542,7 +543,7 @@ class FunctionTranslator {
       stack_.push_back({local, 0});
       return {};
     }
-    const Value value = pop();
+    const StackValue value = pop();
     for (std::size_t i = first_deferred(); i < stack_.size(); ++i) {
       if (stack_[i].reg == local) materialize(i);  // The old value is still needed.
     }
@@ -554,7 +555,7 @@ class FunctionTranslator {
   base::Status load(std::uint8_t opcode) {
     code_.skip_number();  // The alignment is only a hint.
     const auto offset = static_cast<std::int32_t>(code_.u32());
-    const Value address = pop();
+    const StackValue address = pop();
     emit({.kind = Kind::load,
           .detail = opcode,
           .to = push(),
@@ -566,8 +567,8 @@ class FunctionTranslator {
   base::Status store(std::uint8_t opcode) {
     code_.skip_number();  // The alignment is only a hint.
     const auto offset = static_cast<std::int32_t>(code_.u32());
-    const Value value = pop();
-    const Value address = pop();
+    const StackValue value = pop();
+    const StackValue address = pop();
     emit({.kind = Kind::store,
           .detail = opcode,
           .registers = {address.reg, value.reg},
@@ -576,7 +577,7 @@ class FunctionTranslator {
   }
 
   base::Status unary(std::uint8_t opcode) {
-    const Value value = pop();
+    const StackValue value = pop();
     emit({.kind = Kind::integer,
           .detail = opcode,
           .to = push(),
@@ -586,8 +587,8 @@ class FunctionTranslator {
   }
 
   base::Status binary(std::uint8_t opcode) {
-    Value b = pop();
-    Value a = pop();
+    StackValue b = pop();
+    StackValue a = pop();
     if (const auto result = folded(opcode, a, b)) {
       push(*result);
       return {};
@@ -615,7 +616,7 @@ class FunctionTranslator {
   }
 
   base::Status call_import(Import import, const FunctionType& type) {
-    std::array<Value, kMaxImportParameters> arguments{};
+    std::array<StackValue, kMaxImportParameters> arguments{};
     for (std::size_t i = type.parameters; i-- > 0;) arguments[i] = pop();
     if (import == Import::ignored) return {};
     emit({.kind = Kind::call_import,
@@ -632,7 +633,7 @@ class FunctionTranslator {
     if (type >= module_.types.size()) {
       return invalid_module("it calls a function type that does not exist");
     }
-    const Value position = pop();
+    const StackValue position = pop();
     // The arguments may overwrite the position's register, so the position moves above them.
     const std::uint16_t reg = register_of(stack_.size() + 1);
     move(reg, position);
@@ -647,7 +648,7 @@ class FunctionTranslator {
         stack_.size() - std::min<std::size_t>(stack_.size(), type.parameters);
     std::size_t argument = type.parameters;
     while (argument > 0 && !has_underflow_) {
-      const Value value = pop();
+      const StackValue value = pop();
       move_last_use(register_of(height + argument), value);
       --argument;
     }
@@ -663,7 +664,7 @@ class FunctionTranslator {
     instruction.kind = function.kind;
     instruction.detail = static_cast<std::uint8_t>(function.op);
     for (std::size_t i = type.parameters; i-- > 0;) {
-      const Value value = pop();
+      const StackValue value = pop();
       instruction.registers[i] = value.reg;
       instruction.offsets[i] = value.offset;
     }
@@ -676,7 +677,7 @@ class FunctionTranslator {
   std::vector<Instruction>& out_;
   WasmReader code_{{}};
   std::uint16_t locals_ = 0;
-  std::vector<Value> stack_;
+  std::vector<StackValue> stack_;
   bool has_underflow_ = false;
   std::size_t max_stack_ = 0;
   std::vector<Block> blocks_;

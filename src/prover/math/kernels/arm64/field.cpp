@@ -312,10 +312,10 @@ template <class Modulus>
 }
 
 // The lower and the upper halves of the products of six limbs with one factor.
-struct Row {
+struct ProductRow {
   Value<6> low, high;
 
-  [[gnu::always_inline, maybe_unused]] Row(const Value<6>& a, Word factor) {
+  [[gnu::always_inline, maybe_unused]] ProductRow(const Value<6>& a, Word factor) {
     for (std::size_t i = 0; i < 6; ++i) {
       low.limb[i] = a.limb[i] * factor;
       high.limb[i] = static_cast<Word>(static_cast<unsigned __int128>(a.limb[i]) * factor >> 64);
@@ -332,9 +332,9 @@ template <class Modulus>
 #pragma GCC unroll 6
   for (std::size_t i = 0; i < 6; ++i) {
     Word top = 0;
-    const Row row(x, b->limb[i]);
+    const ProductRow row(x, b->limb[i]);
     t = i == 0 ? row.low : plus(t, row.low, top);
-    const Row multiple(p, t.limb[0] * Modulus::kInverse);
+    const ProductRow multiple(p, t.limb[0] * Modulus::kInverse);
     t = plus(t, multiple.low, top);
     t = plus({{t.limb[1], t.limb[2], t.limb[3], t.limb[4], t.limb[5], top}}, row.high);
     t = plus(t, multiple.high);

@@ -18,7 +18,7 @@ constexpr unsigned kTopBits = 64 - __builtin_clzll(Fq::kValue.limb[Fq::kLimbs - 
 // Entry i is the greatest multiple of p that is at most i * P, except that entry 15 is 0. Each limb
 // of the entries has its own table.
 struct Multiples {
-  Table limb[Fq::kLimbs];
+  LookupTable limb[Fq::kLimbs];
 };
 constexpr Multiples kMultiples = [] {
   Multiples result{};
@@ -64,21 +64,25 @@ Element operator-(const Element& a, const Element& b) { return lowered(differenc
 [[gnu::noinline]] Element squared(const Element& a) { return carried(square(a)); }
 FqUncarried<12> four_times(const Element& a) { return sum(sum(a, a), sum(a, a)); }
 
-struct Fq2 : Fq2Lanes<3> {
+struct LaneFq2 : Fq2Lanes<3> {
   using Fq2Lanes<3>::Fq2Lanes;
-  Fq2() = default;
-  Fq2(const Fq2Lanes<3>& lanes) : Fq2Lanes<3>(lanes) {}
+  LaneFq2() = default;
+  LaneFq2(const Fq2Lanes<3>& lanes) : Fq2Lanes<3>(lanes) {}
 
-  static Fq2 zero() { return {nothing(), nothing()}; }
-  static Fq2 one() { return {kernels::one(), nothing()}; }
-  friend Fq2 operator+(const Fq2& a, const Fq2& b) { return {a.c0 + b.c0, a.c1 + b.c1}; }
-  friend Fq2 operator-(const Fq2& a, const Fq2& b) { return {a.c0 - b.c0, a.c1 - b.c1}; }
-  friend Fq2 operator-(const Fq2& a) { return zero() - a; }
-  friend Fq2 operator*(const Fq2& a, const Fq2& b);
-  friend Fq2 operator*(const Fq2& a, const Element& b) { return {a.c0 * b, a.c1 * b}; }
-  [[nodiscard]] Fq2 doubled() const { return *this + *this; }
-  [[nodiscard]] Fq2 squared() const;
-  [[nodiscard]] Fq2 times_non_residue() const {
+  static LaneFq2 zero() { return {nothing(), nothing()}; }
+  static LaneFq2 one() { return {kernels::one(), nothing()}; }
+  friend LaneFq2 operator+(const LaneFq2& a, const LaneFq2& b) {
+    return {a.c0 + b.c0, a.c1 + b.c1};
+  }
+  friend LaneFq2 operator-(const LaneFq2& a, const LaneFq2& b) {
+    return {a.c0 - b.c0, a.c1 - b.c1};
+  }
+  friend LaneFq2 operator-(const LaneFq2& a) { return zero() - a; }
+  friend LaneFq2 operator*(const LaneFq2& a, const LaneFq2& b);
+  friend LaneFq2 operator*(const LaneFq2& a, const Element& b) { return {a.c0 * b, a.c1 * b}; }
+  [[nodiscard]] LaneFq2 doubled() const { return *this + *this; }
+  [[nodiscard]] LaneFq2 squared() const;
+  [[nodiscard]] LaneFq2 times_non_residue() const {
     constexpr std::uint64_t kRealPart = curve_constants::kNonResidueRealPart;
     static_assert(kRealPart == 1 || kRealPart == 9);
     if constexpr (kRealPart == 1) return {c0 - c1, c1 + c0};
@@ -88,11 +92,13 @@ struct Fq2 : Fq2Lanes<3> {
             lowered(sum(sum(sum(four1, four1), c1), c0))};
   }
 };
-[[gnu::noinline]] Fq2 operator*(const Fq2& a, const Fq2& b) { return carried(product(a, b)); }
-[[gnu::noinline]] Fq2 Fq2::squared() const { return carried(square(*this)); }
+[[gnu::noinline]] LaneFq2 operator*(const LaneFq2& a, const LaneFq2& b) {
+  return carried(product(a, b));
+}
+[[gnu::noinline]] LaneFq2 LaneFq2::squared() const { return carried(square(*this)); }
 
-using Fq12 = math::Fq12Of<Fq2>;
-using Line = math::LineOf<Fq2, curve_constants::kTwist>;
+using Fq12 = math::Fq12Of<LaneFq2>;
+using Line = math::LineOf<LaneFq2, curve_constants::kTwist>;
 
 // Returns the offsets for gathering the same word from eight structs that are Stride bytes apart.
 template <long long Stride>
@@ -121,11 +127,11 @@ void store(const Element& a, std::uint64_t* first) {
   }
 }
 template <long long Stride>
-Fq2 load_fq2(const std::uint64_t* first) {
+LaneFq2 load_fq2(const std::uint64_t* first) {
   return {load<Stride>(first), load<Stride>(first + kFqWords)};
 }
 template <long long Stride>
-void store(const Fq2& a, std::uint64_t* first) {
+void store(const LaneFq2& a, std::uint64_t* first) {
   store<Stride>(a.c0, first);
   store<Stride>(a.c1, first + kFqWords);
 }
@@ -133,18 +139,18 @@ void store(const Fq2& a, std::uint64_t* first) {
 // Eight pairs, one in each lane.
 struct Pairs {
   Element x, y;
-  Fq2 addend_x[kAddends], addend_y[kAddends];
-  MultipleOf<Fq2> multiple;
+  LaneFq2 addend_x[kAddends], addend_y[kAddends];
+  MultipleOf<LaneFq2> multiple;
 
   [[nodiscard]] Line at_g1(const Line& line) const {
     return {line.constant * y, line.slope * x, line.offset};
   }
 };
 
-struct Steps {
+struct LaneSteps {
   Pairs* pairs;
   std::size_t count;
-  Fq2 three_b;
+  LaneFq2 three_b;
 
   void double_all(Fq12& value) {
     for (std::size_t i = 0; i < count; ++i) {
@@ -169,7 +175,7 @@ void load_pairs(const LanePair* from, Pairs& to) {
     to.addend_x[i] = load_fq2<kStride>(from->addends[i].word);
     to.addend_y[i] = load_fq2<kStride>(from->addends[i].word + 2 * kFqWords);
   }
-  to.multiple = {to.addend_x[0], to.addend_y[0], Fq2::one()};
+  to.multiple = {to.addend_x[0], to.addend_y[0], LaneFq2::one()};
 }
 
 void store_multiples(const Pairs& from, LanePair* to) {
@@ -183,10 +189,10 @@ void miller_loop(const signed char* digits, std::size_t digit_count, const std::
                  LanePair* pairs, std::size_t count, Fq12Words* values) {
   Pairs loaded[kMaxPairs / kLanes];
   for (std::size_t i = 0; i < count; i += kLanes) load_pairs(pairs + i, loaded[i / kLanes]);
-  Steps steps{loaded, count / kLanes, load_fq2<0>(three_b)};
+  LaneSteps steps{loaded, count / kLanes, load_fq2<0>(three_b)};
   const Fq12 value = run_miller_loop<Fq12>(digits, digit_count, steps);
-  const Fq2* coefficients[] = {&value.c0.c0, &value.c0.c1, &value.c0.c2,
-                               &value.c1.c0, &value.c1.c1, &value.c1.c2};
+  const LaneFq2* coefficients[] = {&value.c0.c0, &value.c0.c1, &value.c0.c2,
+                                   &value.c1.c0, &value.c1.c1, &value.c1.c2};
   for (std::size_t i = 0; i < 6; ++i) {
     store<sizeof(Fq12Words)>(*coefficients[i], values->coefficient[i]);
   }

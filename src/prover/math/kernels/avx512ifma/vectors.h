@@ -32,7 +32,7 @@ ZKP_LANES Vector high_product(Vector sum, Vector a, Vector b) {
 }
 
 // Returns table.entry[index % 16] in each lane.
-ZKP_LANES Vector looked_up(const Table& table, Vector index) {
+ZKP_LANES Vector looked_up(const LookupTable& table, Vector index) {
   const __m512i low = _mm512_load_si512(table.entry);
   const __m512i high = _mm512_load_si512(table.entry + kLanes);
   return {_mm512_permutex2var_epi64(low, index.lanes, high)};

@@ -24,7 +24,7 @@ struct Constant {  // An integer in N limbs of 52 bits, least significant first.
   std::uint64_t limb[N];
 };
 
-struct Table {  // A lookup table that a vector of 4-bit indices can read.
+struct LookupTable {  // A lookup table that a vector of 4-bit indices can read.
   alignas(64) std::uint64_t entry[16];
 };
 

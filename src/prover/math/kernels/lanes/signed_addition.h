@@ -153,13 +153,13 @@ class SignedAdder {
 
   // These functions give run_pass() coefficient c of a square and of a product in Fq2, where
   // u^2 = -1. With the sign -1, the product is that with the conjugate of b.
-  ZKP_LANES static void square(const Part (&part)[2], Small Part::* a, std::size_t c,
+  ZKP_LANES static void square(const Coefficient (&part)[2], Small Coefficient::* a, std::size_t c,
                                const auto& compute) {
     if (c == 0) return compute(Sum{squared(part[0].*a), -1, squared(part[1].*a)});
     compute(Twice{part[0].*a * part[1].*a});
   }
-  ZKP_LANES static Sum<false> product(const Part (&part)[2], Small Part::* a, Small Part::* b,
-                                      std::size_t c, double sign = 1) {
+  ZKP_LANES static Sum<false> product(const Coefficient (&part)[2], Small Coefficient::* a,
+                                      Small Coefficient::* b, std::size_t c, double sign = 1) {
     return {part[c].*a * part[0].*b, c == 0 ? -sign : sign, part[1 - c].*a * part[1].*b};
   }
 
@@ -167,7 +167,7 @@ class SignedAdder {
     run_pass<kMedium, true>(
         [](const Group& group, std::size_t c, const auto& compute) ZKP_INLINED {
           if constexpr (Degree == 1) compute(squared(group.part[c].tangent_x));
-          if constexpr (Degree == 2) square(group.part, &Part::tangent_x, c, compute);
+          if constexpr (Degree == 2) square(group.part, &Coefficient::tangent_x, c, compute);
         },
         [](Group& group, std::size_t c, const auto& result, std::size_t step) ZKP_INLINED {
           Small& rise = group.part[c].rise;
@@ -178,8 +178,9 @@ class SignedAdder {
   // In Fq2, rise / run = rise * conjugate(run) / norm.
   [[gnu::noinline]] void compute_numerators() const {
     run_pass<kMedium>(
-        [](const Group& group, std::size_t c, const auto& compute)
-            ZKP_INLINED { compute(product(group.part, &Part::rise, &Part::run, c, -1)); },
+        [](const Group& group, std::size_t c, const auto& compute) ZKP_INLINED {
+          compute(product(group.part, &Coefficient::rise, &Coefficient::run, c, -1));
+        },
         [](Group& group, std::size_t c, const auto& result, std::size_t step) ZKP_INLINED {
           if (step == 0) group.part[c].numerator = result;
         });
@@ -204,7 +205,7 @@ class SignedAdder {
     run_pass<kSquared>(
         [](const Group& group, std::size_t c, const auto& compute) ZKP_INLINED {
           if constexpr (Degree == 1) compute(squared(group.part[c].slope));
-          if constexpr (Degree == 2) square(group.part, &Part::small_slope, c, compute);
+          if constexpr (Degree == 2) square(group.part, &Coefficient::small_slope, c, compute);
         },
         [](Group& group, std::size_t c, const auto& result, std::size_t step)
             ZKP_INLINED { group.part[c].compute_x(step, result); });
@@ -216,7 +217,8 @@ class SignedAdder {
         [](const Group& group, std::size_t c, const auto& compute) ZKP_INLINED {
           const auto& part = group.part;
           if constexpr (Degree == 1) compute(part[c].to_sum * part[c].slope);
-          if constexpr (Degree == 2) compute(product(part, &Part::to_sum, &Part::small_slope, c));
+          if constexpr (Degree == 2)
+            compute(product(part, &Coefficient::to_sum, &Coefficient::small_slope, c));
         },
         [&](const Group& group, std::size_t c, const auto& result, std::size_t step) ZKP_INLINED {
           group.part[c].compute_y(step, result, group.sign, y);

@@ -13,7 +13,7 @@ template <std::size_t Degree>
 struct alignas(64) SignedGroup {
   using Point = PointWords<Degree * kWords>;
 
-  Part part[Degree];
+  Coefficient part[Degree];
   union {
     Balanced<kChain> product_before;  // The product of the divisors of all earlier groups.
     Balanced<kInverted> inverse;      // 1 / divisor()
@@ -100,7 +100,7 @@ struct alignas(64) SignedGroup {
       *out[i] = are_finite ? Point{} : is_infinity(a) ? b : a;
       out[i] = nowhere;
     }
-    for (Part& each : part)
+    for (Coefficient& each : part)
       each.run = selected(bits_of(kind, kStored), small_constant(1), each.run);
     tangents = bits_of(kind, kTangent);
     if (!tangents.any()) return;

@@ -7,10 +7,10 @@
 namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 namespace {
 
-// Product, Square, Twice and Sum describe what to compute. add_to() adds the columns from `first`
+// ProductOf, Square, Twice and Sum describe what to compute. add_to() adds the columns from `first`
 // to `last` of that to t.
 template <unsigned A, unsigned B, bool IsSquare = false>
-struct Product {
+struct ProductOf {
   // The top limbs add up to less than 3 U, as the chains require.
   static_assert((A + B) * kSignedP.limb[kTop] < 150 * kRadix);
   static constexpr unsigned kCount = 1, kWeight = A * B;
@@ -32,11 +32,11 @@ struct Product {
   }
 };
 template <unsigned A, unsigned B>
-ZKP_LANES Product<A, B> operator*(const Balanced<A>& a, const Balanced<B>& b) {
+ZKP_LANES ProductOf<A, B> operator*(const Balanced<A>& a, const Balanced<B>& b) {
   return {a, b};
 }
 template <unsigned A>
-ZKP_LANES Product<A, A, true> squared(const Balanced<A>& a) {
+ZKP_LANES ProductOf<A, A, true> squared(const Balanced<A>& a) {
   return {a, a};
 }
 
@@ -50,7 +50,7 @@ ZKP_LANES void for_columns(SignedColumns& t, std::size_t first, std::size_t last
 
 // The columns have room for two products only if all factors are small.
 template <bool IsSquare>
-using SmallProduct = Product<kSmall, kSmall, IsSquare>;
+using SmallProduct = ProductOf<kSmall, kSmall, IsSquare>;
 
 struct Twice {
   static constexpr unsigned kCount = 2, kWeight = 2 * kSmall * kSmall;

@@ -24,7 +24,7 @@ constexpr unsigned kSquared = with_sums(kMedium * kMedium);
 
 // Holds one coefficient of the values of kLanes additions: G1 has one such part, and G2 has two.
 // Each value in a union replaces the one before it.
-struct Part {
+struct Coefficient {
   union {
     Small run;
     Balanced<kMedium> slope;  // This is the slope in G1.

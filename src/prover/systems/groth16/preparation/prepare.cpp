@@ -45,7 +45,7 @@ class SumBuilder {
       columns->points.push_back(points_[i]);
     }
     *this = {};
-    // The plain points stay, because a sum without any Columns would be missing.
+    // The plain points stay, because a sum without a ColumnGroup would be missing.
     const auto is_empty = [](const auto& columns) { return columns.numbers.empty(); };
     sum.erase(std::remove_if(sum.begin() + 1, sum.end(), is_empty), sum.end());
     for (auto& table : std::span(sum).subspan(1)) {
