@@ -33,6 +33,7 @@ enum class Reason : std::uint8_t {
   wrong_arguments,
   unknown_route,
   upload_lost,  // The upload has expired, lacks parts, or was used by another request.
+  over_quota,   // The project has stored all that it may, so a repetition does not help.
   database_failed,
   storage_failed,  // The object storage does not work.
   disk_failed,     // A worker's disk does not work.

@@ -120,7 +120,7 @@ def comparable(objects):
     specs = {(one["kind"], name_of(one)): one["spec"] for one in objects if "spec" in one}
     for pod in pods_of(objects).values():
         # Only the chart has the job `upgrade`, which reads this label and this container.
-        if pod["metadata"]["labels"].pop("zkp-network/tag", None):
+        if pod["metadata"]["labels"].pop("zkp-network/image", None):
             pod["spec"]["initContainers"] = [one for one in pod["spec"]["initContainers"] if one["name"] != "version"]
         container = pod["spec"]["containers"][0]
         container["env"] = variables_of(objects, container)
@@ -276,6 +276,11 @@ def test_all_images_come_from_the_registry(render):
         assert pod["spec"]["imagePullSecrets"] == [{"name": "login"}]
         for container in pod["spec"]["containers"] + pod["spec"].get("initContainers", []):
             assert re.fullmatch(r"registry\.example:5000/zkp/(zkp-[a-z-]+:0\.\d+\.\d+|postgres:15)", container["image"])
+
+
+def test_an_upgrade_tells_old_pods_from_new_ones_by_registry_and_tag(render: Render) -> None:
+    images = [{"registry": registry, "tag": tag} for registry in ("a.example", "b.example") for tag in ("1", "2")]
+    assert len({pods_of(render({"image": image}))["worker"]["metadata"]["labels"]["zkp-network/image"] for image in images}) == 4
 
 
 @pytest.mark.parametrize("memory", ["1Gi", "4Gi", "5Gi", "32Gi"])

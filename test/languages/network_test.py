@@ -90,10 +90,10 @@ def test_registers_a_large_key_and_continues_its_upload(drive, proxy, tmp_path):
 def test_a_lost_answer_makes_no_second_task(drive, proxy, api, action):
     before = drive.result(action)["task_id"]
     proxy.requests.clear()
-    proxy.faults = [(SUBMISSION, LOSE_ANSWER), (SUBMISSION, (502, {}, b"<html>"))]
+    proxy.faults = [(SUBMISSION, LOSE_ANSWER), (SUBMISSION, (502, {}, b"<html>")), (SUBMISSION, (404, {}, b'{"type": "about:blank"}'))]
     task = drive.result(action)["task_id"]
     keys = [headers["Idempotency-Key"] for headers in proxy.headers_of(SUBMISSION)]
-    assert len(keys) == 3 and len(set(keys)) == 1
+    assert len(keys) == 4 and len(set(keys)) == 1
     assert [each["task_id"] for each in api.get("/api/v1/proof?limit=2")["tasks"]] == [task, before]
 
 
@@ -165,15 +165,13 @@ def test_gives_up_after_its_retries(drive, proxy):
     assert drive.error("full_prove", retries=2)["code"] == "unreachable"
 
 
-@pytest.mark.parametrize(
-    "answer",
-    [
-        (307, {"Location": "/elsewhere"}, b""),
-        (200, {}, b"<html>"),
-        (200, {}, b"{}"),
-        (404, {}, b'{"type": "about:blank", "detail": ""}'),
-    ],
-)
+def test_does_not_wait_for_room_in_a_quota(drive, proxy):
+    problem = {"type": "urn:zkp:problem:resource_exhausted", "detail": "", "reason": "over_quota"}
+    proxy.faults = [(SUBMISSION, (429, {}, json.dumps(problem).encode()))]
+    assert drive.error("full_prove")["reason"] == "over_quota"
+
+
+@pytest.mark.parametrize("answer", [(307, {"Location": "/elsewhere"}, b""), (200, {}, b"<html>"), (200, {}, b"{}")])
 def test_another_server_is_not_taken_for_a_gateway(drive, proxy, answer):
     proxy.faults = [(".*", answer)] * 2
     assert [drive.error(action)["code"] for action in ("full_prove", "key")] == ["unreachable"] * 2

@@ -39,8 +39,7 @@ type request struct {
 	idempotencyKey string        // The default is a random one.
 	taskID         string        // If it is set, the answer must be about this task.
 	timeout        time.Duration // The default is answerTimeout.
-	// If it is set, the retries never end. They then include the status 404 from a proxy that has
-	// no gateway.
+	// If it is set, the retries never end.
 	outlastsOutages bool
 }
 
@@ -61,8 +60,7 @@ func (c *Client) call(ctx context.Context, r request, answer any) error {
 		if ctx.Err() != nil {
 			break
 		}
-		lacksGateway := err.Status == http.StatusNotFound && err.Code == zkp.CodeUnreachable
-		if r.outlastsOutages && (isPassing(err) || lacksGateway) {
+		if r.outlastsOutages && isPassing(err) {
 			if attempt == max(c.retries, 0) {
 				slog.WarnContext(ctx, "still waiting for the network: "+err.Message)
 			}
@@ -89,9 +87,11 @@ func isPassing(err *zkp.Error) bool {
 	case 0:
 		_, untrusted := errors.AsType[*tls.CertificateVerificationError](err.Cause)
 		return !untrusted
+	case http.StatusNotFound: // Some proxies, such as Traefik, answer this while no gateway is ready.
+		return err.Code == zkp.CodeUnreachable
 	case http.StatusRequestTimeout, http.StatusTooManyRequests,
 		http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout:
-		return true
+		return err.Reason != zkp.ReasonOverQuota
 	}
 	return false
 }

@@ -68,4 +68,5 @@ const (
 	ReasonUnsafeKey        Reason = "unsafe_key"
 	ReasonWrongArguments   Reason = "wrong_arguments"
 	ReasonUploadLost       Reason = "upload_lost"
+	ReasonOverQuota        Reason = "over_quota"
 )

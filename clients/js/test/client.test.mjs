@@ -172,14 +172,20 @@ test("sends nothing to other machines without encryption", () => {
 });
 
 test("repeats requests that were lost or came too early, with the same Idempotency-Key", async () => {
-  const answers = ["hang up", problem(503, "unavailable", "no leader"), { status: 202, body: completed }];
+  const answers = ["hang up", problem(503, "unavailable", "no leader"), { status: 404, body: "page not found" }];
   const client = await start((_, count) => answers[count - 1] ?? { body: completed });
   await client.prove("vote", { a: 1 });
   const keys = server.requests.map(({ headers }) => headers["idempotency-key"]);
-  assert.equal(keys.length, 3);
+  assert.equal(keys.length, 4);
   assert.equal(new Set(keys).size, 1);
   await client.prove("vote", { a: 1 });
-  assert.notEqual(server.requests[3].headers["idempotency-key"], keys[0], "another proof is another task");
+  assert.notEqual(server.requests[4].headers["idempotency-key"], keys[0], "another proof is another task");
+});
+
+test("does not wait for room in a quota", async () => {
+  const client = await start(() => ({ status: 429, body: { ...problem(429, "resource_exhausted", "full").body, reason: "over_quota" } }));
+  await assert.rejects(client.prove("vote", { a: 1 }), { reason: "over_quota" });
+  assert.equal(server.requests.length, 1);
 });
 
 test("errors have their code, their place and the request's id", async () => {

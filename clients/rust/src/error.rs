@@ -82,6 +82,7 @@ pub enum Reason {
     UnsafeKey,
     WrongArguments,
     UploadLost,
+    OverQuota,
     #[serde(untagged)]
     Other(Box<str>),
 }

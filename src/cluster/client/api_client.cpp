@@ -50,6 +50,7 @@ const char* advice_for_status(long status) {
   if (status == 413) {
     return "A proxy limits the size of requests; in nginx, raise client_max_body_size";
   }
+  if (status == 404) return "The URL is wrong, or a proxy has no gateway at the moment";
   if (status == 502 || status == 504) return "A proxy gets no answer from the gateway";
   return "`zkp doctor` says more";
 }
@@ -57,14 +58,16 @@ const char* advice_for_status(long status) {
 Error error_of(long status, const Json& problem) {
   std::string message = text_at(problem, "detail");
   if (message.empty()) message = text_at(problem, "title");
-  base::Reason reason = base::reason_named(text_at(problem, "reason"));
-  if (message.empty()) {
-    // A proxy's 404 does not say that a task or a key is gone.
-    if (status == 404) reason = base::Reason::unknown_route;
+  // Traefik answers 404 while no gateway is ready. That does not say that a task or a key is gone.
+  const bool lacks_gateway =
+      status == 404 && !text_at(problem, "type").starts_with("urn:zkp:problem:");
+  if (message.empty() || lacks_gateway) {
     message = fmt::format("the server answered with status {}, but not as zkp-network does. {}",
                           status, advice_for_status(status));
   }
-  Error error{code_of(status), message, reason, base::subject_named(text_at(problem, "subject"))};
+  Error error{lacks_gateway ? ErrorCode::unavailable : code_of(status), message,
+              base::reason_named(text_at(problem, "reason")),
+              base::subject_named(text_at(problem, "subject"))};
   if (problem.is_object() && problem.contains("errors") && problem["errors"].is_array()) {
     for (const Json& place : problem["errors"]) {
       error.details.push_back({text_at(place, "pointer"), text_at(place, "detail")});
@@ -181,11 +184,11 @@ base::Result<Json> ApiClient::call(const Request& request) const {
     // The retry time counts from the end of the first call, which may have been a long poll.
     if (first) end = steady_clock::now() + kRetryTime;
     if (answer.ok() || steady_clock::now() >= end || request.stop.stop_requested()) return answer;
-    const ErrorCode code = answer.error().code;
-    const bool is_busy = code == ErrorCode::resource_exhausted && request.can_repeat;
-    if (code != ErrorCode::unavailable && !is_busy) return answer;
-    if (first)
-      fmt::print(stderr, "Waiting for the network: {}\n", cli::printable(answer.error().message));
+    const Error& error = answer.error();
+    const bool is_busy = request.can_repeat && error.code == ErrorCode::resource_exhausted &&
+                         error.reason != base::Reason::over_quota;
+    if (error.code != ErrorCode::unavailable && !is_busy) return answer;
+    if (first) fmt::print(stderr, "Waiting for the network: {}\n", cli::printable(error.message));
     std::this_thread::sleep_for(is_busy ? 10 * kPause : kPause);
   }
 }
@@ -196,9 +199,7 @@ base::Result<Json> ApiClient::call_until_answered(const Request& request) const 
     auto answer = call_once(request);
     if (answer.ok()) return answer;
     const Error& error = answer.error();
-    // During an upgrade, a gateway without the route can get the request.
-    if (error.code != ErrorCode::unavailable && error.code != ErrorCode::resource_exhausted &&
-        error.reason != base::Reason::unknown_route) {
+    if (error.code != ErrorCode::unavailable && error.code != ErrorCode::resource_exhausted) {
       return answer;
     }
     if (pause == kFirstPause) {

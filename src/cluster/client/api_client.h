@@ -46,7 +46,7 @@ class ApiClient {
   // Works like call(), but never retries, and so shows the current state of the network.
   [[nodiscard]] base::Result<Json> call_once(Request request) const;
   // Works like call(), but waits through an outage of any length, with pauses of up to 8 s.
-  // REQUIRES: the request can be repeated, and the network has its route.
+  // REQUIRES: the request can be repeated.
   [[nodiscard]] base::Result<Json> call_until_answered(const Request& request) const;
 
   // Submits a task, with a random Idempotency-Key unless it has one, so that a retry creates no

@@ -49,14 +49,14 @@ class ClientTest : public testing::Test {
     router_.add_streamed("PUT", "/small", 1000, &sizes_of_parts);
     router_.add("GET", "/health",
                 [this](const http::Request&) -> Awaitable<base::Result<Response>> {
-                  if (failures_ > 0 && failures_-- > 0) {
-                    co_return base::Error{base::ErrorCode::unavailable, "not yet"};
-                  }
-                  co_return json(200, "{}");
+                  if (failures_ == 0) co_return json(200, "{}");
+                  if (--failures_ == 0) co_return json(404, "404 page not found");  // Traefik
+                  co_return base::Error{base::ErrorCode::unavailable, "not yet"};
                 });
     router_.add("POST", "/refuses",
-                [](const http::Request& request) -> Awaitable<base::Result<Response>> {
-                  co_return json(404, std::string(request.body));
+                [this](const http::Request& request) -> Awaitable<base::Result<Response>> {
+                  ++request_count_;
+                  co_return json(429, std::string(request.body));
                 });
     router_.add("DELETE", "/task",
                 [this](const http::Request&) -> Awaitable<base::Result<Response>> {
@@ -176,6 +176,13 @@ TEST_F(ClientTest, SendsAChangeOnceUnlessItCanBeRepeated) {
   EXPECT_EQ(answer.error().message, "the answer is lost");
   EXPECT_EQ(request_count_, 1);
   EXPECT_TRUE(client().call({.method = "DELETE", .target = "/task", .can_repeat = true}).ok());
+}
+
+TEST_F(ClientTest, DoesNotWaitForRoomInAQuota) {
+  const std::string problem = R"({"detail": "full", "reason": "over_quota"})";
+  (void)client().call(
+      {.method = "POST", .target = "/refuses", .body = problem, .can_repeat = true});
+  EXPECT_EQ(request_count_, 1);
 }
 
 TEST_F(ClientTest, KnowsALostUploadOnlyByItsReason) {

@@ -48,9 +48,6 @@ class Uploader {
   }
   [[nodiscard]] bool has_work() const { return all_bytes_ > 0; }
 
-  // After run(), this returns whether the gateway does not support uploads.
-  [[nodiscard]] bool is_unsupported() const { return is_unsupported_; }
-
   // Returns the request with upload ids in place of its large files. It must not outlive *this.
   base::Result<io::HttpRequest> run() {
     io::HttpRequest changed = request_;
@@ -83,15 +80,11 @@ class Uploader {
     Json wanted{{"kind", file.name}, {"size_bytes", file.content.size()}};
     ZKP_TRY(wanted["sha256"], sha256_of(file.content, request_.stop));
     if (is_input(file)) wanted["circuit_type"] = task()["circuit_type"];
-    auto answer = api_.call({.method = "POST",
-                             .target = "/api/v1/uploads",
-                             .body = wanted.dump(),
-                             .can_repeat = true,
-                             .stop = request_.stop});
-    // The error for an unknown circuit has details, unlike that for an unknown route.
-    is_unsupported_ = !answer.ok() && answer.error().code == ErrorCode::not_found &&
-                      answer.error().details.empty();
-    ZKP_TRY(const Json begun, std::move(answer));
+    ZKP_TRY(const Json begun, api_.call({.method = "POST",
+                                         .target = "/api/v1/uploads",
+                                         .body = wanted.dump(),
+                                         .can_repeat = true,
+                                         .stop = request_.stop}));
     const std::string id = text_at(begun, "upload_id");
     const std::string path = "/api/v1/uploads/" + encode_path(id);
     ZKP_CHECK(read_missing(begun, path, file));
@@ -191,7 +184,6 @@ class Uploader {
   const UploadOptions& options_;
   std::size_t all_bytes_ = 0;
   std::deque<std::string> ids_;
-  bool is_unsupported_ = false;
 
   std::mutex mutex_;  // The mutex guards the members below while parts are sent.
   std::deque<io::HttpRequest> missing_;
@@ -208,7 +200,6 @@ base::Result<Json> send_with_uploads(const ApiClient& api, const io::HttpRequest
     Uploader uploader(api, request, options);
     if (!uploader.has_work()) return send(request);
     auto changed = uploader.run();
-    if (uploader.is_unsupported()) return send(request);
     auto answer = changed.ok() ? send(*std::move(changed)) : changed.error();
     // Start another round if the upload is lost, as when another client has used the same file.
     if (answer.ok() || round == kMaxRounds || answer.error().reason != base::Reason::upload_lost)

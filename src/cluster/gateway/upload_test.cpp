@@ -332,7 +332,7 @@ TEST_F(PartsTest, RegistersACircuitFromUploads) {
   const std::string damaged = begin("zkey", zkey_).json()["upload_id"];
   put_part(damaged, 1, std::string(zkey_.size(), 'x'));
   upload("zkey", zkey_);
-  EXPECT_THAT(put_circuit({wasm, {"zkey_upload", damaged}}).body, HasSubstr("its sha256"));
+  EXPECT_EQ(put_circuit({wasm, {"zkey_upload", damaged}}).json()["reason"], "damaged_file");
   EXPECT_TRUE(nothing_is_left());
 }
 

@@ -18,14 +18,16 @@ base::Status VersionLimits::check(const Inventory& inventory, std::uint64_t more
     return base::Error{base::ErrorCode::resource_exhausted,
                        fmt::format("the project's circuits may have {} versions in all. Delete "
                                    "those that you no longer need",
-                                   max_versions)};
+                                   max_versions),
+                       base::Reason::over_quota};
   }
   if (more_bytes == 0 || inventory.file_bytes + more_bytes <= max_bytes) return {};
   return base::Error{
       base::ErrorCode::resource_exhausted,
       fmt::format("the files of the project's circuits may have {} bytes; they have {}, and "
                   "this circuit needs {} more",
-                  max_bytes, inventory.file_bytes, more_bytes)};
+                  max_bytes, inventory.file_bytes, more_bytes),
+      base::Reason::over_quota};
 }
 
 base::Status BuiltInCharge::check(std::uint64_t charged_bytes) const {
@@ -36,7 +38,8 @@ base::Status BuiltInCharge::check(std::uint64_t charged_bytes) const {
                   "project may have {} bytes; they have {}, and this one needs about {} more. "
                   "Sizes that have a key still work. For others, the operator must raise "
                   "--max-project-mib",
-                  max_bytes, charged_bytes, size_bytes)};
+                  max_bytes, charged_bytes, size_bytes),
+      base::Reason::over_quota};
 }
 
 }  // namespace zkp::cluster::store

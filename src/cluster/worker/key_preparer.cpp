@@ -92,7 +92,7 @@ KeyPreparer::Basis KeyPreparer::basis_below(const Key& key, Basis basis) {
 
 void KeyPreparer::add(const std::string& digest, const Sources& sources,
                       proofs::LoadedFileRef file) {
-  // Releases up to 4 have made `fastest` caches under these names, without being asked.
+  // A stored cache without a timing in its name is `fastest`, although nobody has asked for that.
   deps_.files.remove_derived(digest + kCacheSuffix);
   deps_.files.remove_derived(digest + constraints_suffix(sources) + kCacheSuffix);
   if (options_.after_proofs == 0 || !file->can_have_cache()) return;

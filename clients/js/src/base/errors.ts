@@ -28,6 +28,7 @@ export type Reason =
   | "wrong_arguments"
   | "unknown_route"
   | "upload_lost"
+  | "over_quota"
   | "database_failed"
   | "storage_failed";
 

@@ -33,6 +33,10 @@ async function responseToError(response: Response): Promise<ZkpError> {
   return new ZkpError("unreachable", `${url}: status ${status}`, { status });
 }
 
+/** Some proxies, such as Traefik, answer 404 while no gateway is ready. */
+const isTransient = (status: number, { code, reason }: ZkpError): boolean =>
+  status === 404 ? code === "unreachable" : TRANSIENT_STATUSES.includes(status) && reason !== "over_quota";
+
 // crypto.randomUUID() is missing in pages without HTTPS.
 export const randomKey = (): string => Array.from(crypto.getRandomValues(new Uint32Array(4)), (word) => word.toString(36)).join("-");
 
@@ -71,8 +75,7 @@ export class Gateway {
    * Idempotency-Key. A gateway sends that back, and an answer about a task names it. So an answer that a proxy has mixed up
    * with another counts as lost.
    *
-   * With `onOutage`, which is called when the usual retries are used up, the retries never end. They then include the
-   * status 404 from a proxy that has no gateway.
+   * With `onOutage`, which is called when the usual retries are used up, the retries never end.
    */
   async call<Answer = void>(path: string, init: RequestInit = {}, onOutage?: (message: string) => void): Promise<Answer> {
     const own = { "Idempotency-Key": randomKey(), ...init.headers };
@@ -91,8 +94,7 @@ export class Gateway {
         } else {
           if (response.ok) return answer;
           error = answer;
-          const lacksGateway = response.status === 404 && error.code === "unreachable";
-          if (!TRANSIENT_STATUSES.includes(response.status) && !(onOutage && lacksGateway)) throw error;
+          if (!isTransient(response.status, error)) throw error;
           wait = Math.max(wait, 1000 * (Number(response.headers.get("Retry-After")) || 0));
         }
       } catch (cause) {

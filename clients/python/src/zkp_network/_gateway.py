@@ -77,6 +77,11 @@ def _error_of(response: requests.Response, is_submission: bool) -> ZkpError:
     return error
 
 
+def _is_passing(error: ZkpError) -> bool:
+    """Some proxies, such as Traefik, answer 404 while no gateway is ready."""
+    return error.code == "unreachable" if error.status == 404 else error.status in _PASSING_STATUSES and error.reason != "over_quota"
+
+
 class Gateway:
     def __init__(self, url: str, api_key: str | None, allow_http: bool, retries: int, session: requests.Session | None) -> None:
         try:
@@ -101,7 +106,7 @@ class Gateway:
     ) -> dict[str, Any]:
         """Returns the answer, which must have this member. Requests may be repeated, because they have an Idempotency-Key.
 
-        With `outlasts_outages`, the retries never end. They then include the status 404 from a proxy that has no gateway.
+        With `outlasts_outages`, the retries never end.
         """
         headers = {"Idempotency-Key": str(uuid.uuid4()), **request.pop("headers", {})}
         for attempt in itertools.count():
@@ -117,10 +122,11 @@ class Gateway:
                 elif response.status_code < 300 and member in (answer := _json_of(response)):
                     break
                 else:
-                    error, is_passing = _error_of(response, (method, path) == ("POST", "/proof")), response.status_code in _PASSING_STATUSES
+                    error = _error_of(response, (method, path) == ("POST", "/proof"))
+                    is_passing = _is_passing(error)
                     with contextlib.suppress(ValueError):
                         pause = max(pause, min(int(response.headers.get("Retry-After", "")), _MAX_PAUSE_SECONDS))
-            if outlasts_outages and (is_passing or (error.status, error.code) == (404, "unreachable")):
+            if outlasts_outages and is_passing:
                 if attempt == self._retries:
                     warnings.warn(f"still waiting for the network: {error}", ZkpWarning, stacklevel=1)
             elif attempt >= self._retries or not is_passing:

@@ -15,7 +15,6 @@ use crate::{Code, Error, Reason, Result};
 const PAUSES_MS: [u64; 6] = [100, 300, 1000, 2000, 4000, 8000];
 const IDEMPOTENCY_KEY: &str = "Idempotency-Key";
 const MAX_PAUSE: Duration = Duration::from_secs(60);
-const PASSING_STATUSES: [u16; 5] = [408, 429, 502, 503, 504];
 const WANTED_URL: &str =
     "want a URL like https://HOST:PORT/PATH, or with http://, and without a user, ? or #";
 
@@ -140,7 +139,7 @@ impl Gateway {
         self.call_while(&Identity::random(None), || true, request).await
     }
 
-    /// Never ends the retries. They include the status 404 from a proxy that has no gateway.
+    /// Never ends the retries.
     pub async fn call_through_outages<T: DeserializeOwned>(
         &self,
         request: impl Fn(&reqwest::Client) -> RequestBuilder,
@@ -188,14 +187,12 @@ impl Gateway {
                             .get(RETRY_AFTER)
                             .and_then(|value| value.to_str().ok()?.parse().ok());
                         pause = Duration::from_secs(seconds.unwrap_or(0)).clamp(pause, MAX_PAUSE);
-                        (
-                            Error { status: Some(status), ..self.error_of(status, &body) },
-                            PASSING_STATUSES.contains(&status),
-                        )
+                        let error = Error { status: Some(status), ..self.error_of(status, &body) };
+                        let is_passing = is_passing(status, &error);
+                        (error, is_passing)
                     }
                 };
-            let lacks_gateway = error.status == Some(404) && error.code == Code::Unreachable;
-            if outlasts_outages && (is_passing || lacks_gateway) {
+            if outlasts_outages && is_passing {
                 if attempt == self.retries {
                     log::warn!("still waiting for the network: {error}");
                 }
@@ -245,6 +242,15 @@ impl Gateway {
                 format!("{}: the answer with status {status} is not from a gateway", self.base),
             )
         })
+    }
+}
+
+fn is_passing(status: u16, error: &Error) -> bool {
+    match status {
+        // Some proxies, such as Traefik, answer this while no gateway is ready.
+        404 => error.code == Code::Unreachable,
+        408 | 429 | 502..=504 => error.reason != Some(Reason::OverQuota),
+        _ => false,
     }
 }
 

@@ -2,7 +2,7 @@
 # Stops the old programs if the new images have a later protocol (decision 7 in docs/decisions). Kubernetes would replace
 # them one at a time, but the first new pods wait for the end of all old ones, and never become ready.
 apps=/apis/apps/${core#/api/}
-is_old="zkp-network/tag!=$TAG_HASH" is_new="zkp-network/tag=$TAG_HASH"
+is_old="zkp-network/image!=$IMAGE_HASH" is_new="zkp-network/image=$IMAGE_HASH"
 
 # selector WORKLOADS LABEL, with the names of the workloads separated by commas.
 selector() { echo "labelSelector=app.kubernetes.io/part-of=zkp-network,app.kubernetes.io/name+in+($1),$2"; }

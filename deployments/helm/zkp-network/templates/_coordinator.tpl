@@ -5,7 +5,7 @@
 metadata:
   labels:
     {{- include "zkp.labels" "coordinator" | nindent 4 }}
-    zkp-network/tag: {{ include "zkp.tagHash" . | quote }}
+    zkp-network/image: {{ include "zkp.imageHash" . | quote }}
   annotations:
     {{- include "zkp.annotations" (list $settings "8090") | nindent 4 }}
 spec:

@@ -83,9 +83,9 @@
 {{ ternary $tag (int64 $tag | toString) (kindIs "string" $tag) | default .Chart.AppVersion }}
 {{- end }}
 
-{{/* The label by which files/upgrade.sh tells old pods from new ones. Not every tag is valid as a label. */}}
-{{- define "zkp.tagHash" -}}
-{{ include "zkp.tag" . | sha256sum | trunc 12 }}
+{{/* The label by which files/upgrade.sh tells old pods from new ones. An image's name is not valid as a label. */}}
+{{- define "zkp.imageHash" -}}
+{{ include "zkp.imageWithTag" (list . "zkp" (include "zkp.tag" .)) | sha256sum | trunc 12 }}
 {{- end }}
 
 {{/* Takes (list $ NAME TAG), and returns the image in image.registry. */}}

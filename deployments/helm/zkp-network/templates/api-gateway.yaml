@@ -33,7 +33,7 @@ spec:
     metadata:
       labels:
         {{- include "zkp.labels" "api-gateway" | nindent 8 }}
-        zkp-network/tag: {{ include "zkp.tagHash" . | quote }}
+        zkp-network/image: {{ include "zkp.imageHash" . | quote }}
       annotations:
         {{- include "zkp.annotations" (list $settings "8080") | nindent 8 }}
     spec:

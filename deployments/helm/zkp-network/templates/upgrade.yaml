@@ -12,5 +12,5 @@
     "job" (dict "backoffLimit" 10000)
     "env" (dict
       "REPLICAS" .Values.coordinator.replicas
-      "TAG_HASH" (include "zkp.tagHash" .)
+      "IMAGE_HASH" (include "zkp.imageHash" .)
       "WORKERS" (join "," $workers))) }}

@@ -30,7 +30,7 @@ spec:
     metadata:
       labels:
         {{- $labels | nindent 8 }}
-        zkp-network/tag: {{ include "zkp.tagHash" $ | quote }}
+        zkp-network/image: {{ include "zkp.imageHash" $ | quote }}
       annotations:
         {{- include "zkp.annotations" (list $pool "8100") | nindent 8 }}
     spec:

@@ -88,8 +88,7 @@ base::Status save_task(const cli::Json& task, const base::Result<cli::Json>& key
                        const std::string& folder) {
   if (!key.ok()) {
     const bool is_revoked = key.error().reason == base::Reason::unsafe_key;
-    const bool is_deleted = key.error().code == base::ErrorCode::not_found &&
-                            key.error().reason != base::Reason::unknown_route;
+    const bool is_deleted = key.error().code == base::ErrorCode::not_found;
     if (!is_revoked && !is_deleted) return key.error();
     cli::warn({"verification_key.json",
                fmt::format(

@@ -269,7 +269,7 @@ base::Status Uploads::read(const Upload& upload, const files::Sink& sink) {
   return Error{ErrorCode::conflict,
                "the parts of the upload do not have its sha256, so it is deleted. Did the file "
                "change while it was sent?"}
-      .with(base::Reason::upload_lost);
+      .with(base::Reason::damaged_file);
 }
 
 Error Uploads::explain_failed_read(const Upload& upload, std::size_t number, Error error) {

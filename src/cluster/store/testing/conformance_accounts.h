@@ -171,6 +171,7 @@ TEST_P(StoreConformance, AProjectHasALimitedNumberOfVersions) {
   ok(add("sha256:1"));
   ok(add("sha256:2"));
   EXPECT_EQ(code_of(add("sha256:3")), ErrorCode::resource_exhausted);
+  EXPECT_EQ(add("sha256:3").error().reason, base::Reason::over_quota);
   EXPECT_EQ(ok(add("sha256:2")).id, "default:vote@2");
   ok(store_->circuits().delete_circuits({kVote, {{2, 0}}}));
   EXPECT_EQ(ok(add("sha256:3")).id, "default:vote@3");
