@@ -11,12 +11,13 @@ function(zkp_precompile target)
   set(headers
     <algorithm> <array> <atomic> <chrono> <condition_variable> <filesystem> <fstream> <functional> <future> <map> <memory>
     <mutex> <optional> <ranges> <set> <span> <stop_token> <string> <string_view> <thread> <unordered_map> <variant> <vector>
-    <fmt/format.h> <instances.h>)
+    <charconv> <deque> <fmt/format.h> <instances.h>)
   set(libraries fmt::fmt nlohmann_json::nlohmann_json)
   # These headers have static objects, so they are only for targets that use their libraries.
   if(target MATCHES "^(zkp_)?(cluster_(worker|coordinator|gateway|simulation)|zkp-(network|coord|worker|api))"
       AND NOT target MATCHES "machine|sandbox|scheduler")
-    list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>)
+    list(APPEND headers <utility> <boost/asio.hpp> <grpcpp/grpcpp.h> <google/protobuf/message.h>
+      <base/log/log.h> <cluster/store/store.h> <io/http/message.h>)
     list(APPEND libraries asio gRPC::grpc++)
   elseif(target MATCHES "^((zkp_)?(cli_|cluster_(client|settings)|ceremony_contributor)|zkp$|zkp-load|zkp-commands)"
       AND NOT target MATCHES "output_files")
