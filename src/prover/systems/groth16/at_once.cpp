@@ -20,16 +20,8 @@ base::Result<Proof> prove_at_once(const ProvingKeyView& key, const circom::Witne
                                   const Job& job, const Variant& variant) {
   math::ThreadMsmRunner runner(job);
   ProofSums sums(key, job, runner);
-  Stopwatch stopwatch(sums.timings.total);
-  if (variant.uniform != nullptr) {
-    ZKP_CHECK(variant.uniform->begin_proof(sums, witness));
-  } else {
-    ZKP_CHECK(add_up(sums, witness, Values::witness, variant.prepared));
-  }
-  auto proof = finish_proof(sums, witness, variant.fixed_blinding);
-  stopwatch.stop();
-  if (variant.timings != nullptr) *variant.timings = sums.timings;
-  return proof;
+  ZKP_CHECK(add_up(sums, witness, Values::witness, variant.prepared));
+  return finish_proof(sums, witness, variant.fixed_blinding);
 }
 
 base::Result<base::Secret<Proof>> prove_share(const ProvingKeyView& key,

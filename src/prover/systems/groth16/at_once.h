@@ -1,7 +1,6 @@
 #pragma once
 
 #include "prover/systems/groth16/prepared_proof.h"
-#include "prover/systems/groth16/uniform_proof.h"
 
 // These functions run the steps of prove.h in one call, on the threads of the calling oneTBB arena.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -9,11 +8,9 @@ namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 struct Variant {
   const PreparedKey* prepared = nullptr;
   const Blinding* fixed_blinding = nullptr;
-  ProveTimings* timings = nullptr;
-  const UniformPlans* uniform = nullptr;  // These take the place of `prepared`.
 };
 
-// Makes a proof without verifying it, for tests and for the measurement of its phases.
+// Makes a proof without verifying it, for tests.
 base::Result<Proof> prove_at_once(const ProvingKeyView& key, const circom::Witness& witness,
                                   const Job& job, const Variant& variant = {});
 

@@ -10,17 +10,16 @@ namespace {
 constexpr double kG2PointWork = 3;
 constexpr double kQuotientRowWork = 0.5;
 
-// How a phase appears in the progress and in the timings.
+// How a phase appears in the progress.
 struct Account {
   const char* name;
   double work_per_wire, work_per_row;
-  double ProveTimings::* seconds;
 };
-constexpr Account kAccounts[] = {{"MSM of A", 1, 0, &ProveTimings::msm_a},
-                                 {"MSM of B2", kG2PointWork, 0, &ProveTimings::msm_b2},
-                                 {"MSM of C", 1, 0, &ProveTimings::msm_c},
-                                 {"MSM of H", 0, 1, &ProveTimings::msm_h},
-                                 {"MSM of C", 1, 1, &ProveTimings::msm_c}};
+constexpr Account kAccounts[] = {{"MSM of A", 1, 0},
+                                 {"MSM of B2", kG2PointWork, 0},
+                                 {"MSM of C", 1, 0},
+                                 {"MSM of H", 0, 1},
+                                 {"MSM of C", 1, 1}};
 
 }  // namespace
 
@@ -48,7 +47,6 @@ base::Status ProofSums::add(ProofPhase phase, math::Msm<Params> msm, double shar
   const Account& account = kAccounts[static_cast<std::size_t>(phase)];
   const double work = share * (account.work_per_wire * key.wire_count +
                                account.work_per_row * double(key.domain_size()));
-  const Stopwatch stopwatch(seconds_of(phase));
   msm.on_progress = [this, work, &account](double fraction) {
     meter_.add(fraction * work, account.name);
   };
@@ -57,22 +55,15 @@ base::Status ProofSums::add(ProofPhase phase, math::Msm<Params> msm, double shar
 template base::Status ProofSums::add(ProofPhase, math::Msm<math::G1Params>, double);
 template base::Status ProofSums::add(ProofPhase, math::Msm<math::G2Params>, double);
 
-double& ProofSums::seconds_of(ProofPhase phase) {
-  return timings.*kAccounts[static_cast<std::size_t>(phase)].seconds;
-}
-
 base::Result<RowValues> ProofSums::rows(const RowFactors& factors) {
   runner_.start_early();
-  const Stopwatch stopwatch(timings.rows);
   return evaluate_rows(key, factors, job.kernels, job.stop);
 }
 
 base::Result<std::shared_ptr<const QuotientValues>> ProofSums::quotient(RowValues rows,
                                                                         Quotient kind) {
   runner_.start_early();
-  Stopwatch stopwatch(timings.ntt);
   ZKP_TRY(auto values, quotient_values(std::move(rows), kind, key.h_basis, job.kernels, job.stop));
-  stopwatch.stop();
   meter_.add(kQuotientRowWork * double(key.domain_size()), "quotient");
   return std::make_shared<const QuotientValues>(std::move(values));
 }

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <chrono>
-
 #include "prover/job.h"
 #include "prover/math/msm/runners/runner.h"
 #include "prover/systems/groth16/blinding.h"
@@ -9,21 +7,11 @@
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
-// The duration of each phase in seconds, for `zkp bench`. Phases may overlap.
-struct ProveTimings {
-  double rows = 0;  // This phase multiplies the matrices A and B by the witness.
-  double ntt = 0;
-  double msm_a = 0, msm_b2 = 0, msm_c = 0;
-  double msm_h = 0;   // With a prepared key, this is a part of msm_c.
-  double msm_b1 = 0;  // Only Groth's own blinding, which is a rare fallback, needs this MSM.
-  double total = 0;
-};
-
 // The MSMs of a proof. A prepared key computes C and H as one.
 enum class ProofPhase : std::uint8_t { a, b, c, h, c_and_h };
 
 // The points A, B and C of one proof while they are added up. This class passes the costly steps on
-// to the runner and to quotient.h, and accounts for their progress and time, so that the provers in
+// to the runner and to quotient.h, and accounts for their progress, so that the provers in
 // prove.h, prepared_proof.h and uniform_proof.h contain only the formulas.
 class ProofSums {
  public:
@@ -39,13 +27,11 @@ class ProofSums {
   base::Result<std::shared_ptr<const QuotientValues>> quotient(RowValues rows, Quotient kind);
   // Lets the runner begin, after the last add() of a caller that has other long work to do.
   void start_msms() { runner_.start(); }
-  double& seconds_of(ProofPhase phase);
 
   const ProvingKeyView& key;
   const Job& job;
   base::Secret<Unblinded> points;  // They are complete once the runner has finished the MSMs.
-  ProveTimings timings;
-  bool is_uniform = false;  // Whether the first step was that of uniform_proof.h.
+  bool is_uniform = false;         // Whether the first step was that of uniform_proof.h.
 
  private:
   math::MsmRunner& runner_;
@@ -57,24 +43,5 @@ class ProofSums {
 constexpr bool parts_overlap(std::uint64_t domain_size, std::size_t threads) {
   return domain_size < (1U << 16) || threads > 4;
 }
-
-// Adds the time from its construction until stop() or its destruction to a counter of seconds.
-class Stopwatch {
- public:
-  explicit Stopwatch(double& seconds) : seconds_(&seconds) {}
-  ~Stopwatch() { stop(); }
-  Stopwatch(const Stopwatch&) = delete;
-  Stopwatch& operator=(const Stopwatch&) = delete;
-
-  void stop() {
-    if (seconds_ == nullptr) return;
-    *seconds_ += std::chrono::duration<double>(std::chrono::steady_clock::now() - start_).count();
-    seconds_ = nullptr;
-  }
-
- private:
-  double* seconds_;
-  const std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
-};
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

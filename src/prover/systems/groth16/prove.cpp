@@ -82,7 +82,6 @@ base::Result<Proof> finish_proof(ProofSums& sums, const circom::Witness& witness
                                                  : Blinding{math::random_secret(job.random),
                                                             math::random_secret(job.random)};
   });
-  const Stopwatch stopwatch(sums.timings.msm_b1);
   ZKP_TRY(const math::G1 b1, sum_of_b_in_g1(sums, witness.reveal()));
   return blind(proof, b1 + key.beta1, key, blinding.reveal());
 }

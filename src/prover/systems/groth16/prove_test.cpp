@@ -189,11 +189,14 @@ TEST(Prove, DoesNotMultiplyABOutsideOfG2) {
   ProvingKey key = key_of(made.system);
   base::SeededRandom random(1);
   key.b2[3] = math::curve_point(random);
-  ProveTimings timings;
-  const Proof proof =
-      prove_at_once(key, made.witness, {kernels(), random}, {.timings = &timings}).value();
-  EXPECT_GT(timings.msm_b1, 0);
+  const auto prove = [&] {
+    base::SeededRandom same(2);
+    return prove_at_once(key, made.witness, {kernels(), same}).value();
+  };
+  const Proof proof = prove();
   EXPECT_FALSE(math::is_in_subgroup(proof.b));
+  key.b1[0] = key.delta1;
+  EXPECT_NE(prove(), proof) << "Groth's own blinding, which alone reads B in G1, was not used";
 }
 
 TEST(Prove, IsTheSameOnAnyNumberOfThreads) {

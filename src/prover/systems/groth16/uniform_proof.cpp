@@ -71,16 +71,13 @@ class UniformPlan::MaskedSum {
 
   base::Status add_masked_terms(const NumberedValues& values) const {
     for (std::size_t i = 0; i < parts_.size(); ++i) {
-      Stopwatch stopwatch(sums_.seconds_of(phase_));
       auto msm =
           parts_[i].msm.masked_terms(point_, scalars_of(parts_[i], values), seeds_[i].reveal());
-      stopwatch.stop();
       ZKP_CHECK(sums_.add(phase_, std::move(msm), 1 / double(parts_.size())));
     }
     return {};
   }
   base::Status add_rest(const NumberedValues& wires) const {
-    const Stopwatch stopwatch(sums_.seconds_of(phase_));
     for (std::size_t i = 0; i < parts_.size(); ++i) {
       ZKP_CHECK(parts_[i].msm.add_rest(point_, scalars_of(parts_[i], wires), seeds_[i].reveal(),
                                        sums_.job));

@@ -9,10 +9,16 @@ namespace zkp::prover::systems::groth16 {
 namespace {
 
 Proof unblinded(const ProvingKey& key, const circom::Witness& witness, const PreparedKey* prepared,
-                const math::Kernels& backend = kernels(), ProveTimings* timings = nullptr) {
+                const math::Kernels& backend = kernels()) {
   base::SeededRandom random(1);
   const Blinding none{};
-  return prove_at_once(key, witness, {backend, random}, {prepared, &none, timings}).value();
+  return prove_at_once(key, witness, {backend, random}, {prepared, &none}).value();
+}
+
+bool uses_h_of_key(ProvingKey key, const circom::Witness& witness, const PreparedKey& prepared) {
+  const Proof proof = unblinded(key, witness, &prepared);
+  std::ranges::fill(key.h, key.delta1);
+  return unblinded(key, witness, &prepared) != proof;
 }
 
 Proof answer(const ProvingKey& key, const circom::Witness& share, const PreparedKey* prepared) {
@@ -82,9 +88,8 @@ void expect_same_points(const Instance& made, std::uint64_t seed, const math::Ke
     SCOPED_TRACE(testing::Message() << backend.name << ", seed " << seed << ", quotient "
                                     << int(quotient) << ", set " << set << ", " << int(plan.rows));
     StoredKey stored(prepare(key, &made.system.c, structure, plan, {backend, random}).value(), key);
-    ProveTimings timings;
-    EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend, &timings), plain);
-    EXPECT_EQ(timings.msm_h == 0, !stored.prepared.c.empty()) << "the key's points were used";
+    EXPECT_EQ(unblinded(key, made.witness, &stored.prepared, backend), plain);
+    EXPECT_EQ(uses_h_of_key(key, made.witness, stored.prepared), stored.prepared.c.empty());
     EXPECT_EQ(answer(key, share, &stored.prepared), plain_answer);
     const auto proof = prove_at_once(key, made.witness, {backend, random}, {&stored.prepared});
     EXPECT_TRUE(verify(key.verifying, *public_signals_of(key, made.witness), *proof).valid);
@@ -177,9 +182,7 @@ TEST_F(PreparedChain, UsesTheKeyIfTooManyProductsAreLong) {
   for (const std::uint32_t max : {3 * kRounds - 1, 3 * kRounds}) {
     const Plan plan{.quotient = Quotient::domain, .max_long_products = max};
     const StoredKey stored(prepare(key(), nullptr, structure, plan, job).value(), key());
-    ProveTimings timings;
-    unblinded(key(), chain().witness, &stored.prepared, kernels(), &timings);
-    EXPECT_EQ(timings.msm_h > 0, max < 3 * kRounds);
+    EXPECT_EQ(uses_h_of_key(key(), chain().witness, stored.prepared), max < 3 * kRounds);
   }
 }
 
