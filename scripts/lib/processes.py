@@ -104,7 +104,9 @@ class Processes:
         return protocol_in(run(f"{folder}/zkp-api-gateway", "--version"))
 
     def try_out(self, folders):
-        """Tests programs that cannot run beside the present ones."""
+        """Tests programs that cannot run beside the present ones. An upgrade is recorded only after they have passed."""
+        if self.steps.is_resumed:
+            return
         self.steps.begin("smoke test of the new programs in a cluster of their own")
         run(sys.executable, "-B", f"{TOP}/scripts/lib/rehearsal.py", folders["api-gateway"])
 
@@ -112,11 +114,11 @@ class Processes:
         """Stops all nodes, and starts them on their data with other programs. Connections wait at
         the listener meanwhile. The migration requeues the tasks of the workers."""
         gateways, coordinators, workers = (self._nodes(kind) for kind in reversed(KINDS))
-        self.steps.begin("all nodes stop")
-        self._for_each(gateways, lambda node: self.cluster("stop", node))
-        self._for_each(workers, self._kill)
-        self._for_each(coordinators, lambda node: self.cluster("stop", node))
         folder = folders["api-gateway"]
+        self.steps.begin("all nodes stop")
+        for nodes in (gateways, workers, coordinators):
+            outdated = [node for node, its_folder in nodes.items() if its_folder != folder]
+            self._for_each(outdated, self._kill if nodes is workers else lambda node: self.cluster("stop", node))
         self.steps.begin(f"all nodes start as {version_of(folder)}")
         self._for_each([*coordinators, *gateways, *workers],
                        lambda node: self.cluster("start", node, folder))

@@ -34,11 +34,15 @@ def test_a_later_protocol_never_runs_beside_the_old_one(deployments: Deployments
     assert status == 1 and "nothing was changed" in output and "older protocol" in output
 
 
-def test_a_killed_stop_is_repeated(deployments: Deployments, later: Path) -> None:
-    for step in ("all nodes stop", "all nodes start"):
+def test_a_killed_stop_is_repeated(deployments: Deployments, later: Path, cluster: Cluster) -> None:
+    for step in ("all nodes stop", "all nodes start", "smoke test"):
         assert deployments.deploy("rolling", later, (signal.SIGKILL, step))[0] == -signal.SIGKILL
-    assert deployments.deploy("rolling", later)[0] == 0
+    gateway = cluster.pid("api-gateway")
+    status, output = deployments.deploy("rolling", later)
+    assert (status, cluster.pid("api-gateway")) == (0, gateway) and "a cluster of their own" not in output
     deployments.expect_only(later)
+    cluster("heal", "coordinator-2")
+    assert f"{cluster('add', 'worker').strip()} {later.resolve()}" in cluster("nodes")
 
 
 def test_programs_of_a_later_protocol_wait_or_are_refused(deployments: Deployments, later: Path, cluster: Cluster) -> None:
