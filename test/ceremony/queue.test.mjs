@@ -74,6 +74,16 @@ test("a restart keeps the order of the queue and a torn record (trusted-setup-fr
   assert.equal(ceremony.entries().length, 3);
 });
 
+test("a contributor at a shell uploads after a restart, under the same name", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  const visitor = new Visitor((await ceremony.invite())[0]);
+  const key = await contributed(ceremony, visitor, (await visitor.ask({ name: "Bob B." })).turn);
+  await ceremony.kill("SIGTERM");
+  await ceremony.serve();
+  assert.equal((await visitor.send(key)).state, "done");
+  assert.equal(ceremony.entries().at(-1).name, "Bob B.");
+});
+
 test("a wrong file is refused with its cause, and harms nothing (multisetups 15)", async (t) => {
   const ceremony = await Ceremony.of(t);
   await ceremony.contribute("Alice");
@@ -129,6 +139,7 @@ test("zkp gets its receipt through a proxy with a path, a login and a limit, whi
     headers["x-user"] = "alice";
     if (body.length > 100_000) return seen.add("too large") && response.writeHead(413).end();
     if (path.includes("turn") && isFirst("turn")) return response.writeHead(502).end("<html>");
+    if (path.includes("turn") && isFirst("restart")) return response.writeHead(404).end("404 page not found");
     if (path.includes("challenge") && !headers.range.includes("=0-") && isFirst("download")) {
       const answer = await forward();
       const bytes = await buffer(answer);
@@ -141,7 +152,7 @@ test("zkp gets its receipt through a proxy with a path, a login and a limit, whi
   await ceremony.fails(/status 401.*--header/, "ceremony", "contribute", url);
   const login = ["--header", "Authorization: Basic YWxpY2U6cHc="];
   const receipt = await ceremony.contribute("Mallory", url, ...login);
-  assert.deepEqual([...seen].sort(), ["download", "too large", "turn"]);
+  assert.deepEqual([...seen].sort(), ["download", "restart", "too large", "turn"]);
   assert.equal(JSON.parse(readFileSync(receipt)).entries.at(-1).name, "alice");
   await ceremony.fails(/was used before/, "ceremony", "contribute", url, ...login);
   await ceremony.fails(/not logged in/, "ceremony", "contribute", ceremony.url);

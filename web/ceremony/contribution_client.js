@@ -40,6 +40,8 @@ export async function request(path, options = {}) {
   });
   if (response.ok) return response;
   const problem = await response.json().catch(() => ({}));
+  // Some proxies, such as Traefik, answer 404 while the coordinator restarts.
+  if (response.status === 404 && !problem.detail) throw new RequestError(0, NO_ANSWER);
   throw new RequestError(response.status, problem.detail ?? `the server answers with the status ${response.status}`);
 }
 

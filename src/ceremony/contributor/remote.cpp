@@ -16,7 +16,8 @@ namespace {
 
 using base::ErrorCode;
 
-base::Error error_of(const io::HttpResponse& response, const std::string& url) {
+base::Error error_of(const io::HttpResponse& response, const std::string& url,
+                     bool has_coordinator) {
   const long status = response.status;
   const ErrorCode code = status >= 500 || status == 408   ? ErrorCode::unavailable
                          : status == 429                  ? ErrorCode::resource_exhausted
@@ -30,8 +31,9 @@ base::Error error_of(const io::HttpResponse& response, const std::string& url) {
     return {code, cli::printable(problem->at("detail").get<std::string>().substr(0, 1000))};
   }
   const bool may_be_login = status < 400 || code == ErrorCode::permission_denied;
-  return {code, fmt::format("{} answers with the status {}{}", url, status,
-                            may_be_login ? ". If it needs a login, give that with --header" : "")};
+  return {status == 404 && has_coordinator ? ErrorCode::unavailable : code,
+          fmt::format("{} answers with the status {}{}", url, status,
+                      may_be_login ? ". If it needs a login, give that with --header" : "")};
 }
 
 }  // namespace
@@ -83,7 +85,7 @@ base::Result<RemoteCeremony> RemoteCeremony::open(const std::string& url,
 base::Result<std::string> RemoteCeremony::send(io::HttpRequest request) const {
   std::ranges::copy(headers_, std::back_inserter(request.headers));
   ZKP_TRY(io::HttpResponse response, io::send_request(server_, request));
-  if (response.status >= 300) return error_of(response, server_.url);
+  if (response.status >= 300) return error_of(response, server_.url, has_coordinator_);
   return std::move(response.body);
 }
 

@@ -26,6 +26,8 @@ class RemoteCeremony {
                                            std::vector<std::string> headers);
 
   [[nodiscard]] const io::HttpServer& server() const { return server_; }
+  // From now on, a 404 that is not the coordinator's is a proxy's during a restart, and may pass.
+  void expect_coordinator() { has_coordinator_ = true; }
 
   // Sends the request once, and returns the body. A status of 300 or more is an error:
   //   unavailable, resource_exhausted   it may pass: no response, 5xx, 408 or 429
@@ -46,6 +48,7 @@ class RemoteCeremony {
 
   io::HttpServer server_;
   std::vector<std::string> headers_;
+  bool has_coordinator_ = false;
 };
 
 // Returns whether a later request may succeed.

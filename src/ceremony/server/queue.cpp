@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "base/os/file.h"
+#include "ceremony/record/limits.h"
 
 namespace zkp::ceremony::server {
 
@@ -216,20 +217,27 @@ Queue::Place Queue::place_of(const Person& person, Time now) const {
   return place;
 }
 
-void Queue::restore(const std::string& id, std::vector<bool> needs,
-                    std::optional<std::size_t> circuit, Time now) {
+void Queue::restore(const SavedPlace& place, std::vector<bool> needs, Time now) {
+  const auto& [id, circuit, name_at_shell] = place;
   if (find(id) != nullptr || std::ranges::count(needs, true) == 0) return;
   Person& person = add(id);
   person.needs = std::move(needs);
   person.last_seen = now;
-  person.has_left = !(circuit && person.needs.at(*circuit) && lanes_[*circuit].holder == nullptr);
-  if (!person.has_left) give_turn(person, *circuit, now);
+  person.has_left = !circuit || *circuit >= lanes_.size() || !person.needs[*circuit] ||
+                    lanes_[*circuit].holder != nullptr;
+  if (person.has_left) return;
+  give_turn(person, *circuit, now);
+  if (!name_at_shell) return;
+  person.name = *name_at_shell;
+  person.session = "";
+  person.works_by_hand = person.turn->is_known = true;
 }
 
 std::string text_of(const SavedQueue& queue) {
   std::string text;
-  for (const auto& [contributor, circuit] : queue) {
-    text += fmt::format("{} {}\n", contributor, circuit ? static_cast<int>(*circuit) : -1);
+  for (const auto& [contributor, circuit, name] : queue) {
+    text += fmt::format("{} {}{}\n", contributor, circuit ? static_cast<int>(*circuit) : -1,
+                        name ? " " + *name : "");
   }
   return text;
 }
@@ -237,10 +245,12 @@ std::string text_of(const SavedQueue& queue) {
 SavedQueue parse_saved_queue(const std::string& text) {
   std::istringstream lines(text);
   SavedQueue queue;
-  std::string contributor;
-  for (int circuit = 0; lines >> contributor >> circuit;) {
+  std::string contributor, rest;
+  for (int circuit = 0; lines >> contributor >> circuit && std::getline(lines, rest);) {
     queue.push_back(
         {contributor, circuit < 0 ? std::nullopt : std::optional<std::size_t>(circuit)});
+    if (rest.starts_with(' ') && check_contributor_name(rest.substr(1)).ok())
+      queue.back().name_at_shell = rest.substr(1);
   }
   return queue;
 }

@@ -11,6 +11,14 @@
 
 namespace zkp::ceremony::server {
 
+struct SavedPlace {
+  std::string contributor;
+  std::optional<std::size_t> circuit;
+  // A person at a shell uploads without asking for the turn again, so the name must be kept.
+  std::optional<std::string> name_at_shell = {};
+};
+using SavedQueue = std::vector<SavedPlace>;
+
 // Decides whose turn it is with each circuit. It does no I/O, reads no clock, and is not thread-safe.
 //
 // All contributors stand in one line. A free circuit goes to the first of them who is present, has
@@ -97,8 +105,7 @@ class Queue {
   [[nodiscard]] Place place_of(const Person& person, Time now) const;
 
   // Puts a contributor back after a restart, as absent unless they had a turn.
-  void restore(const std::string& id, std::vector<bool> needs, std::optional<std::size_t> circuit,
-               Time now);
+  void restore(const SavedPlace& place, std::vector<bool> needs, Time now);
 
  private:
   struct Lane {
@@ -126,14 +133,9 @@ class Queue {
 
 // A coordinator notes who is in its queue, for its own restart and for `zkp ceremony status`.
 
-// Each line of this private file has a contributor, and then the circuit of their turn or -1.
+// Each line of this private file has a contributor, the circuit of their turn or -1, and perhaps
+// their name.
 inline constexpr const char* kQueueFile = "queue";
-
-struct SavedPlace {
-  std::string contributor;
-  std::optional<std::size_t> circuit;
-};
-using SavedQueue = std::vector<SavedPlace>;
 
 std::string text_of(const SavedQueue& queue);
 // It leaves out what it cannot read, because that only changes the order of the queue.

@@ -97,15 +97,17 @@ void TurnScheduler::end_turns_unless(const std::function<bool(const std::string&
 
 SavedQueue TurnScheduler::present(Now now) const {
   SavedQueue queue;
-  for (const Queue::Person* person : queue_.present(now.steady))
+  for (const Queue::Person* person : queue_.present(now.steady)) {
     queue.push_back(
         {person->id, person->turn ? std::optional(person->turn->circuit) : std::nullopt});
+    if (person->turn && person->session == "") queue.back().name_at_shell = person->name;
+  }
   return queue;
 }
 
 void TurnScheduler::restore(const SavedQueue& queue, Now now) {
-  for (const auto& [id, circuit] : queue)
-    queue_.restore(id, needs_of(id), circuit < lanes_.size() ? circuit : std::nullopt, now.steady);
+  for (const SavedPlace& place : queue)
+    queue_.restore(place, needs_of(place.contributor), now.steady);
 }
 
 base::Status TurnScheduler::visit(const Participant& caller, const VisitRequest& request, Now now) {

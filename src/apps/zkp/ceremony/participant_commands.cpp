@@ -194,7 +194,7 @@ base::Status contribute(const ContributeArguments& arguments, const cli::Environ
   if (text == "-") std::getline(std::cin, text);
   ZKP_TRY(const auto link, ceremony::contributor::CeremonyLink::parse(text));
   ZKP_CHECK(ceremony::check_contributor_name(arguments.name));
-  ZKP_TRY(const auto remote,
+  ZKP_TRY(auto remote,
           ceremony::contributor::RemoteCeremony::open(link.url, arguments.place.headers));
   if (!remote.server().https && !remote.server().is_this_machine && !arguments.allows_http) {
     return base::Error{base::ErrorCode::failed_precondition,
@@ -213,6 +213,7 @@ base::Status contribute(const ContributeArguments& arguments, const cli::Environ
   }
   ZKP_CHECK(answer);
   ZKP_TRY(const auto status, ceremony::contributor::CeremonyStatus::from_json(*answer));
+  remote.expect_coordinator();
   if (link.token.empty() && status.needs_invitation) {
     return base::Error{
         base::ErrorCode::permission_denied,
@@ -305,7 +306,7 @@ base::Status add_private_status(const ceremony::Record& record,
   const auto queue = ceremony::server::queue_of_server(private_folder);
   status["is_served"] = queue.has_value();
   if (queue) status["waiting"] = queue->size();
-  for (const auto& [contributor, circuit] : queue.value_or(ceremony::server::SavedQueue())) {
+  for (const auto& [contributor, circuit, name] : queue.value_or(ceremony::server::SavedQueue())) {
     if (circuit && *circuit < record.circuits().size())
       status["circuits"][*circuit]["turn"] = contributor;
   }
