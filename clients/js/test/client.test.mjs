@@ -234,6 +234,14 @@ test("cancels a task whose submission was not answered yet", async () => {
   assert.equal(server.requests[1].method, "DELETE");
 });
 
+test("does not send the inputs again after the call was cancelled", async () => {
+  const stop = new AbortController();
+  const client = await start((_, count) => (stop.abort(), count < 4 ? problem(503, "unavailable", "no leader") : { body: completed }));
+  await assert.rejects(client.prove("vote", { a: 1 }, { signal: stop.signal, idempotencyKey: "cancelled" }));
+  await client.prove("vote", { a: 2 }); // Its retries end after the first one of the cancelled call would have come.
+  assert.equal(server.requests.filter(({ headers }) => headers["idempotency-key"] === "cancelled").length, 1);
+});
+
 test("equal calls at the same time have tasks of their own", async () => {
   let end;
   const bothSubmitted = new Promise((resolve) => (end = resolve));

@@ -218,9 +218,9 @@ base::Result<Json> ApiClient::submit_task(Request request, base::Random& random)
   }
   if (request.idempotency_key.empty()) request.idempotency_key = base::random_id(random);
   auto task = call(request);
-  if (task.ok() || task.error().code != ErrorCode::unavailable || !request.stop.stop_requested()) {
-    return task;
-  }
+  if (task.ok() || !request.stop.stop_requested()) return task;
+  const ErrorCode code = task.error().code;
+  if (code != ErrorCode::unavailable && code != ErrorCode::cancelled) return task;
   return Error{
       ErrorCode::cancelled,
       fmt::format("interrupted without an answer. If there is a task, the same command with "

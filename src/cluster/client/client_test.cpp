@@ -236,6 +236,9 @@ TEST_F(ClientTest, LearnsTheTaskIfItIsStoppedDuringTheSubmission) {
   EXPECT_EQ(text_at(*task, "task_id"), "t");
   const auto ended = client().wait_for_task("t", 60, stop_.get_token());
   EXPECT_THAT(ended.error().message, HasSubstr("`zkp proof wait t`"));
+  const auto unanswered =
+      client().submit_task({.idempotency_key = "k", .stop = stop_.get_token()}, random_);
+  EXPECT_THAT(unanswered.error().message, HasSubstr("--idempotency-key k"));
 }
 
 TEST_F(ClientTest, ReportsAFileThatBecomesShorter) {

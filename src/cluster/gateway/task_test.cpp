@@ -19,6 +19,14 @@ class TaskTest : public GatewayTest {
   static constexpr const char* kUnknown = "/api/v1/proof/018bcfe5-6800-7000-8000-000000000000";
 };
 
+TEST_F(TaskTest, ShowsNoNegativeWaitIfTheCoordinatorsClockIsBehind) {
+  const auto id = submit(kAddition);
+  publish(proved_addition());
+  const auto task = claim_first(*store_, kTerm, 1, clock_.now()).value().at(0);
+  ASSERT_TRUE(start_one(*store_, kTerm, id, task.attempt, clock_.now() - 40ms).ok());
+  EXPECT_EQ(client().get(path_of(id)).json()["queue_ms"], 0);
+}
+
 TEST_F(TaskTest, ShowsAFinishedTask) {
   ProvedCircuit made = proved_addition();
   made.proof.receipt = "e30.e30.c2ln";

@@ -55,6 +55,11 @@ function parseUrl(text: string): URL {
   throw new ZkpError("invalid_argument", message, { reason: "wrong_arguments" });
 }
 
+interface Call extends RequestInit {
+  /** Unlike `signal`, it leaves a request that was sent to its answer. */
+  endsRetries?: AbortSignal;
+}
+
 /** Sends requests to the HTTP API. */
 export class Gateway {
   readonly url: string;
@@ -77,7 +82,7 @@ export class Gateway {
    *
    * With `onOutage`, which is called when the usual retries are used up, the retries never end.
    */
-  async call<Answer = void>(path: string, init: RequestInit = {}, onOutage?: (message: string) => void): Promise<Answer> {
+  async call<Answer = void>(path: string, init: Call = {}, onOutage?: (message: string) => void): Promise<Answer> {
     const own = { "Idempotency-Key": randomKey(), ...init.headers };
     const taskId = /^\/api\/v1\/proof\/([^/?]+)/.exec(path)?.[1];
     for (let attempt = 0; ; ++attempt) {
@@ -108,7 +113,7 @@ export class Gateway {
         if (!onOutage) throw error;
         onOutage(`still waiting for the network: ${error.message}`);
       }
-      await pause(wait, init.signal);
+      await pause(wait, init.signal ?? init.endsRetries);
     }
   }
 

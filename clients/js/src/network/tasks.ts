@@ -110,7 +110,12 @@ export async function runTask(
   const { signal, onProgress, onWarning, idempotencyKey = randomKey() } = options;
   // The request does not take the signal, because its response says which task to cancel.
   const submit: Submit = (request) =>
-    gateway.call("/api/v1/proof", { ...request, method: "POST", headers: { ...request.headers, "Idempotency-Key": idempotencyKey } });
+    gateway.call("/api/v1/proof", {
+      ...request,
+      method: "POST",
+      endsRetries: signal,
+      headers: { ...request.headers, "Idempotency-Key": idempotencyKey },
+    });
   let submitted: Promise<Task> | undefined;
   try {
     signal?.throwIfAborted();

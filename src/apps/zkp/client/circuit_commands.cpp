@@ -285,6 +285,7 @@ base::Status use(const CircuitOptions& options, const cli::Environment& environm
                     .target = fmt::format("/api/v1/circuits/{}/current",
                                           cluster::client::encode_path(circuit->name.name)),
                     .body = body.dump(),
+                    .can_repeat = true,
                     .stop = environment.stop}));
   cli::print_answer(options.format, answer, cluster::client::describe_circuit);
   return {};

@@ -53,8 +53,10 @@ base::Status print_calldata(const TaskOptions& options, const cli::Environment& 
 
 base::Status cancel_task(const TaskOptions& options, const cli::Environment& environment) {
   ZKP_TRY(const cluster::client::ApiClient api, cluster::client::ApiClient::open(options.api));
-  ZKP_TRY(const cli::Json task,
-          api.call({.method = "DELETE", .target = options.target(), .stop = environment.stop}));
+  ZKP_TRY(const cli::Json task, api.call({.method = "DELETE",
+                                          .target = options.target(),
+                                          .can_repeat = true,
+                                          .stop = environment.stop}));
   cli::print_answer(options.result.format, task, cluster::client::describe_task);
   return {};
 }

@@ -144,9 +144,11 @@ ordered_json task_summary_json(const Task& task) {
   add_time(json, "assigned_at", task.assigned_at);
   add_time(json, "started_at", task.started_at);
   add_time(json, "completed_at", task.finished_at);
-  if (task.started_at) json["queue_ms"] = (*task.started_at - task.created_at).count();
+  // The clocks of a gateway and a coordinator can differ by a tenth of a second.
+  const auto ms = [](base::Duration time) { return std::max(time, base::Duration(0)).count(); };
+  if (task.started_at) json["queue_ms"] = ms(*task.started_at - task.created_at);
   if (task.started_at && task.proof && task.finished_at) {
-    json["prove_ms"] = (*task.finished_at - *task.started_at).count();
+    json["prove_ms"] = ms(*task.finished_at - *task.started_at);
   }
   return json;
 }
