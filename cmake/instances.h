@@ -15,9 +15,13 @@
 #include "base/bytes.h"
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
+#include "base/os/file.h"
 #include "base/result.h"
 #include "base/secret.h"
 #include "base/time.h"
+#include "prover/job.h"
+#include "prover/systems/flaws.h"
+#include "statement/statement.h"
 
 namespace zkp::precompiled {
 
@@ -56,7 +60,9 @@ inline void instantiate() {
   (void)collect(std::vector<std::uint32_t>());
   (void)collect(std::map<std::string, std::string>{{"", ""}});
   (void)collect(std::set<std::string>{""});
+  (void)collect(statement::CircuitId(statement::Shape()));
   (void)base::SecretBytes(1).reveal();
+  (void)base::SecretVector<std::array<std::uint64_t, 4>>(1).reveal();
 
   // fmt checks a format with code that it generates for each list of types.
   const auto format = [](auto... values) {

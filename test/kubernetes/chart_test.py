@@ -280,7 +280,7 @@ def test_all_images_come_from_the_registry(render):
 
 def test_an_upgrade_tells_old_pods_from_new_ones_by_registry_and_tag(render: Render) -> None:
     images = [{"registry": registry, "tag": tag} for registry in ("a.example", "b.example") for tag in ("1", "2")]
-    assert len({pods_of(render({"image": image}))["worker"]["metadata"]["labels"]["zkp-network/image"] for image in images}) == 4
+    assert len({pods_of(render(DATABASE, {"image": image}))["worker"]["metadata"]["labels"]["zkp-network/image"] for image in images}) == 4
 
 
 @pytest.mark.parametrize("memory", ["1Gi", "4Gi", "5Gi", "32Gi"])
