@@ -24,6 +24,8 @@ def differences(old, new, place=""):
     elif isinstance(old, list) and isinstance(new, list) and len(old) == len(new):
         for i, pair in enumerate(zip(old, new, strict=True)):
             yield from differences(*pair, f"{place}[{i}]")
+    elif place.endswith(".queue_ms") and old < 0:
+        yield from differences(0, new, place)  # The recorded answer broke the API's minimum.
     elif old != new and not MAY_CHANGE.search(place):
         yield f"{place}: was {old!r}, is {new!r}"
 
