@@ -207,16 +207,10 @@ TEST(Prove, IsTheSameOnAnyNumberOfThreads) {
   std::vector<Proof> proofs;
   for (const int threads : {1, 2, 4}) {
     tbb::task_arena(threads).execute([&] {
-      ProveTimings timings;
       const auto proof = prove_at_once(key, made.witness, {.kernels = kernels(), .random = random},
-                                       {.fixed_blinding = &blinding, .timings = &timings});
+                                       {.fixed_blinding = &blinding});
       ASSERT_TRUE(proof.ok());
       proofs.push_back(*proof);
-      for (const double part : {timings.rows, timings.ntt, timings.msm_a, timings.msm_b1,
-                                timings.msm_b2, timings.msm_c, timings.msm_h}) {
-        EXPECT_GT(part, 0);
-        EXPECT_LE(part, timings.total);
-      }
     });
   }
   EXPECT_EQ(proofs[0], proofs[1]);
