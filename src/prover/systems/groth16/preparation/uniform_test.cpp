@@ -5,6 +5,7 @@
 #include "prover/math/msm/runners/testing_executors.h"
 #include "prover/math/msm/runners/thread_runner.h"
 #include "prover/systems/groth16/preparation/test_preparations.h"
+#include "prover/systems/groth16/uniform_proof.h"
 
 namespace zkp::prover::systems::groth16::uniform_test {
 namespace {
