@@ -56,7 +56,7 @@ function parseUrl(text: string): URL {
 }
 
 interface Call extends RequestInit {
-  /** Unlike `signal`, it leaves a request that was sent to its answer. */
+  /** Aborting it ends the retries. Unlike `signal`, it does not interrupt a request that is under way. */
   endsRetries?: AbortSignal;
 }
 
