@@ -3,7 +3,7 @@
 Each result has the form that the next step takes as its input:
   digits    limbs from 0 to 2^d - 1 of a reduced coordinate, where d is 51 for five limbs and 48 for eight
   balanced  limbs within ±(2^(d - 1) + 16), and a top limb within the bound
-  lowered   limbs from 0 to 2^d - 1 of a value below 2 p
+  lowered   limbs from 0 to 2^d - 1 of a value that is at most a little above p. A running sum has such coordinates
 """
 
 from contracts import Proof
@@ -38,7 +38,7 @@ class SignedProof(Proof):
     def ranges(self, form: str | int) -> list[tuple[int, int]]:
         """`form` is "digits", "lowered", or the bound of balanced limbs."""
         if isinstance(form, str):
-            return [(0, 2**self.digit_bits - 1)] * (self.count - 1) + [(0, self.top if form == "digits" else 2 * self.top - 1)]
+            return [(0, 2**self.digit_bits - 1)] * (self.count - 1) + [(0, self.top if form == "digits" else self.top + (self.top >> 30))]
         lower, top = 2 ** (self.digit_bits - 1) + 16, self.top * form // 100
         return [(-lower, lower)] * (self.count - 1) + [(-top, top)]
 
@@ -117,7 +117,7 @@ def signed_lowered(proof: SignedProof, bound: int) -> None:
 
 
 def signed_chord(proof: SignedProof, opposite: int, run_bound: int, rise_bound: int) -> None:
-    x_a, x_b, y_a, y_b = (proof.element("digits") for _ in range(4))
+    x_a, x_b, y_a, y_b = map(proof.element, ["lowered", "digits"] * 2)
     run, rise = proof.results(x_a, x_b, y_a, y_b)
     proof.require_element(run, run_bound, value(x_b) - value(x_a))
     proof.require_element(rise, rise_bound, value(y_b) * (-1) ** opposite - value(y_a))
@@ -131,14 +131,14 @@ def signed_tangent(proof: SignedProof, run_bound: int, x_bound: int) -> None:
 
 
 def signed_x(proof: SignedProof, square_bound: int, to_sum_bound: int) -> None:
-    x_a, x_b, square = proof.element("digits"), proof.element("digits"), proof.element(square_bound)
+    x_a, x_b, square = proof.element("lowered"), proof.element("digits"), proof.element(square_bound)
     x, to_sum = proof.results(x_a, x_b, square)
     proof.require_element(x, "lowered", value(square) * proof.excess - value(x_a) - value(x_b))
     proof.require_element(to_sum, to_sum_bound, value(x_a) - value(x))
 
 
 def signed_y(proof: SignedProof, negate: int, product_bound: int) -> None:
-    y_a, product = proof.element("digits"), proof.element(product_bound)
+    y_a, product = proof.element("lowered"), proof.element(product_bound)
     proof.require_element(proof.run(y_a, product), "lowered", (value(product) - value(y_a)) * (-1) ** negate)
 
 

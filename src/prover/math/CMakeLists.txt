@@ -21,7 +21,7 @@ zkp_module(prover/math/points PER_CURVE EACH_CURVE batch_adder_test batch_adder_
 zkp_module(prover/math/random PER_CURVE DEPS prover/math/points)
 zkp_module(prover/math/msm PER_CURVE EACH_CURVE eisenstein_digits_test msm_fuzz scale_test table_msm_test DEPS prover/math/points)
 zkp_module(prover/math/msm/runners PER_CURVE DEPS prover/math/msm)
-zkp_module(prover/math/msm/uniform PER_CURVE DEPS prover/math/msm/runners prover/math/random)
+zkp_module(prover/math/msm/uniform PER_CURVE EACH_CURVE running_sums_test DEPS prover/math/msm/runners prover/math/random)
 zkp_module(prover/math/pairing PER_CURVE EACH_CURVE pairing_test pairing_fuzz pairing_kernels_test subgroup_batch_test
   DEPS prover/math/msm)
 zkp_module(prover/math/ntt PER_CURVE EACH_CURVE domain_test domain_fuzz DEPS prover/math/msm)

@@ -35,6 +35,17 @@ struct Additions {
 };
 inline constexpr std::uint8_t kNegateA = 1;
 inline constexpr std::uint8_t kNegateB = 2;
+inline constexpr std::uint8_t kSkipB = 4;  // The result is a. See RunningSums::may_skip.
+
+// Says how a batch follows the one before it. Sums that the next batch adds to can stay in a
+// kernel's own form, which saves a third of the instructions that are not for products.
+struct RunningSums {
+  // Whether each a[i] is the sum i of the last batch, which has kept it. It then has no sign.
+  bool continues;
+  std::size_t kept;  // The first so many sums are kept, and need not be stored.
+  // Whether `negate` can have kSkipB, but then no kNegateA. No branch depends on that bit.
+  bool may_skip = false;
+};
 
 // Inverts an element of Fq in place, and returns false if it is 0. It must not use floating point:
 // the rounding mode is undefined.
@@ -46,6 +57,10 @@ struct AdditionKernel {
   // `scratch` holds scratch_bytes(batch.count) bytes and is aligned to 64. Returns false if a
   // secret batch has failed.
   bool (*add)(const Additions<PointWords<Words>>& batch, void* scratch, Invert invert);
+  // Works like add(), for finite points with different x. If it meets others, it adds nothing, stores
+  // the sums that it has kept, and returns false. REQUIRES: the batch is not empty and not secret.
+  bool (*accumulate)(const Additions<PointWords<Words>>& batch, RunningSums running, void* scratch,
+                     Invert invert);
   // Returns true only if all coordinates are reduced and satisfy y^2 = x^3 + b. In rare cases, it
   // returns false although they do. A backend may lack this function.
   bool (*are_on_curve)(const PointWords<Words>* points, std::size_t count,

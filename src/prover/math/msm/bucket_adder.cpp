@@ -4,8 +4,12 @@
 #include <bit>
 #include <numeric>
 
+#include "prover/math/msm/chain_adder.h"
+
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
+
+constexpr std::size_t kMaxListCount = 64;
 
 // Returns room for `count` elements, and discards the contents if the buffer must grow. It grows in
 // large steps, because new memory must be cleared and old memory wiped.
@@ -21,91 +25,87 @@ T* grow_to(std::size_t count, base::SecretVector<T>& buffer) {
 
 }  // namespace
 
-// Every pass adds the points of each bucket in pairs, so that the additions of a pass are
-// independent. After the first pass, n pairs take ceil(log2(n)) more passes. If a bucket has an odd
-// number of entries, the last one is added at the end.
 template <class Params>
 void BucketAdder<Params>::add_entries(std::span<const std::uint32_t> start,
                                       std::span<const Entry> entries,
                                       std::span<const Affine> points, std::span<Affine> buckets,
                                       bool empty) {
-  add_pairs(start, entries, points);
-  std::size_t passes = 0;
-  for (; left_ > unfinished_count_; ++passes) add_pairs_of_buffer();
-  const Affine* sum = buffer_.reveal().data();
-  for (const Unfinished& finished : unfinished_.reveal().first(unfinished_count_)) {
-    Affine& bucket = buckets[finished.bucket];
-    if (empty) {
-      bucket = *sum++;
-    } else {
-      adder_.add(&bucket, bucket, *sum++);
-    }
+  List* const first = grow_to(buckets.size(), lists_);
+  List* end = first;
+  for (std::size_t i = 0; i < buckets.size(); ++i) {
+    *end = {&buckets[i], entries.data() + start[i], start[i + 1] - start[i],
+            !empty && !buckets[i].is_infinity()};
+    end += end->count != 0 ? 1 : 0;
   }
-  adder_.flush();
-  if (passes % 2 != 0) std::swap(buffer_, next_);  // Only the first pass needs the larger buffer.
-  for (const std::uint32_t i : order_.reveal().first(bucket_count_)) {
-    if ((start[i + 1] - start[i]) % 2 == 0) continue;
-    const Entry entry = entries[start[i + 1] - 1];
-    const Affine& point = points[entry & ~kNegative];
-    if (empty && start[i + 1] - start[i] == 1) {
-      buckets[i] = (entry & kNegative) != 0 ? -point : point;
+  for (std::span lists(first, end); !lists.empty(); std::swap(buffer_, next_)) {
+    lists = add_short_lists(lists, points);
+    points = buffer_.reveal();
+  }
+}
+
+// A list takes one batch for each of its points, so long ones are cut into pieces that fill the
+// batches. Returns those lists, whose entries then name the sums of their pieces in buffer_.
+template <class Params>
+auto BucketAdder<Params>::add_short_lists(std::span<List> lists, std::span<const Affine> points)
+    -> std::span<List> {
+  std::size_t total = 0;
+  for (const List& list : lists) total += list.count;
+  const auto max_count = static_cast<std::uint32_t>(
+      std::clamp<std::size_t>(2 * total / ChainAdder<Params>::kCapacity, 2, kMaxListCount));
+  const auto pieces_of = [max_count](const List& list) {
+    return list.count <= max_count ? 0 : (list.count + max_count - 1) / max_count;
+  };
+  std::size_t sum_count = 0;
+  for (const List& list : lists) sum_count += pieces_of(list);
+  if (sum_count == 0) {
+    add_chains(lists, points);
+    return {};
+  }
+  // Later rounds have fewer sums, so the entries of this one stay where they are.
+  while (ascending_.size() < sum_count) ascending_.push_back(static_cast<Entry>(ascending_.size()));
+  Affine* const sums = grow_to(sum_count, buffer_);
+  List* const pieces = grow_to(lists.size() + sum_count, pieces_);
+  std::size_t piece_count = 0, long_count = 0, next_sum = 0;
+  for (List list : lists) {
+    const std::uint32_t count = pieces_of(list);
+    if (count == 0) {
+      pieces[piece_count++] = list;
       continue;
     }
-    adder_.add(&buckets[i], buckets[i], point, static_cast<std::uint8_t>((entry >> 31) * kNegateB));
-  }
-  adder_.flush();
-}
-
-// Sorts the buckets by counting. All buckets with at least kMaxSize entries count as equally large.
-template <class Params>
-void BucketAdder<Params>::order_by_size(std::span<const std::uint32_t> start) {
-  constexpr std::uint32_t kMaxSize = 64;
-  std::array<std::uint32_t, kMaxSize + 2> place{};  // The next position for each size.
-  const auto size_of = [&](std::size_t bucket) {
-    return std::min(start[bucket + 1] - start[bucket], kMaxSize);
-  };
-  bucket_count_ = start.size() - 1;
-  std::uint32_t* const order = grow_to(bucket_count_, order_);
-  for (std::size_t i = 0; i < bucket_count_; ++i) ++place[size_of(i) + 1];
-  std::partial_sum(place.begin(), place.end(), place.begin());
-  for (std::uint32_t i = 0; i < bucket_count_; ++i) order[place[size_of(i)]++] = i;
-}
-
-template <class Params>
-void BucketAdder<Params>::add_pairs(std::span<const std::uint32_t> start,
-                                    std::span<const Entry> entries,
-                                    std::span<const Affine> points) {
-  order_by_size(start);
-  Unfinished* unfinished = grow_to(bucket_count_, unfinished_);
-  Affine* out = grow_to((start.back() - start.front()) / 2, buffer_);
-  for (const std::uint32_t bucket : order_.reveal().first(bucket_count_)) {
-    const std::uint32_t pairs = (start[bucket + 1] - start[bucket]) / 2;
-    if (pairs == 0) continue;
-    *unfinished++ = {bucket, pairs};
-    const Entry* entry = &entries[start[bucket]];
-    for (std::uint32_t i = pairs; i > 0; --i, entry += 2) {
-      const auto negate =  // Bit 31 is kNegative.
-          static_cast<std::uint8_t>((entry[0] >> 31) * kNegateA | (entry[1] >> 31) * kNegateB);
-      adder_.add(out++, points[entry[0] & ~kNegative], points[entry[1] & ~kNegative], negate);
+    lists[long_count++] = {list.sum, &ascending_[next_sum], count, list.is_kept};
+    for (std::uint32_t left = count; left > 0; --left) {
+      const std::uint32_t size = list.count / left;
+      pieces[piece_count++] = {&sums[next_sum++], list.entries, size, false};
+      list.entries += size;
+      list.count -= size;
     }
   }
-  adder_.flush();
-  unfinished_count_ = static_cast<std::size_t>(unfinished - unfinished_.reveal().data());
-  left_ = static_cast<std::size_t>(out - buffer_.reveal().data());
+  add_chains({pieces, piece_count}, points);
+  return lists.first(long_count);
 }
 
+// Sorts the lists by counting, the longest first.
 template <class Params>
-void BucketAdder<Params>::add_pairs_of_buffer() {
-  const Affine* from = buffer_.reveal().data();
-  Affine* out = grow_to((left_ + unfinished_count_) / 2, next_);
-  for (auto& [bucket, count] : unfinished_.reveal_mutable().first(unfinished_count_)) {
-    for (std::uint32_t i = count / 2; i > 0; --i, from += 2) adder_.add(out++, from[0], from[1]);
-    if (count % 2 != 0) *out++ = *from++;
-    count = (count + 1) / 2;
+void BucketAdder<Params>::add_chains(std::span<const List> lists, std::span<const Affine> points) {
+  std::array<std::uint32_t, kMaxListCount + 2> place{};
+  for (const List& list : lists) ++place[kMaxListCount - list.additions() + 1];
+  std::partial_sum(place.begin(), place.end(), place.begin());
+  List* const sorted = grow_to(lists.size(), sorted_);
+  for (const List& list : lists) sorted[place[kMaxListCount - list.additions()]++] = list;
+
+  ChainAdder<Params> chains(adder_.batch_adder(), points);
+  for (const auto& [sum, entries, count, is_kept] : std::span(sorted, lists.size())) {
+    const Affine& first = points[entries[0] & ~kNegative];
+    const bool is_negative = (entries[0] & kNegative) != 0;
+    if (is_kept) {
+      chains.add(sum, *sum, false, {entries, count});
+    } else if (count > 1) {
+      chains.add(sum, first, is_negative, {entries + 1, count - 1});
+    } else {
+      *sum = is_negative ? -first : first;
+    }
   }
-  adder_.flush();
-  left_ = static_cast<std::size_t>(out - next_.reveal().data());
-  std::swap(buffer_, next_);
+  chains.flush();
 }
 
 // Step k adds neighbouring buckets, which halves the rows and removes the lowest bit of the

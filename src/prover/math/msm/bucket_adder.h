@@ -28,24 +28,23 @@ class BucketAdder {
   AffineAdder<Params>& affine_adder() { return adder_; }
 
  private:
-  // The next `count` points in `buffer_` still have to be added to this bucket.
-  struct Unfinished {
-    std::uint32_t bucket, count;
+  // Stands for *sum = the signed points that the entries name, plus *sum itself if that is `kept`.
+  struct List {
+    Affine* sum;
+    const Entry* entries;
+    std::uint32_t count;
+    bool is_kept;
+
+    [[nodiscard]] std::uint32_t additions() const { return is_kept ? count : count - 1; }
   };
 
-  void order_by_size(std::span<const std::uint32_t> start);
-  void add_pairs(std::span<const std::uint32_t> start, std::span<const Entry> entries,
-                 std::span<const Affine> points);
-  void add_pairs_of_buffer();
+  std::span<List> add_short_lists(std::span<List> lists, std::span<const Affine> points);
+  void add_chains(std::span<const List> lists, std::span<const Affine> points);
 
   AffineAdder<Params> adder_;
-  // The buckets sorted by their number of entries, so that the CPU can predict the loop counts.
-  base::SecretVector<std::uint32_t> order_;
-  std::size_t bucket_count_ = 0;
+  base::SecretVector<List> lists_, pieces_, sorted_;
   base::SecretVector<Affine> buffer_, next_;
-  std::size_t left_ = 0;  // The number of points in buffer_.
-  base::SecretVector<Unfinished> unfinished_;
-  std::size_t unfinished_count_ = 0;
+  std::vector<Entry> ascending_;  // These are 0, 1, 2 and so on.
 };
 
 extern template class BucketAdder<G1Params>;

@@ -33,6 +33,14 @@ std::vector<Group> groups_of(std::span<const std::uint32_t> start, std::uint32_t
   return groups;
 }
 
+// Large tasks have fewer batches that are not full. Small ones let many threads finish at about the
+// same time.
+std::uint32_t entries_of_group(std::size_t msm_entries) {
+  constexpr std::size_t kMin = 8192, kMax = 65536, kGroupsPerThread = 8;
+  return static_cast<std::uint32_t>(
+      std::clamp(msm_entries / (kGroupsPerThread * parallel::thread_count()), kMin, kMax));
+}
+
 }  // namespace
 
 template <class Params>
@@ -55,9 +63,7 @@ void fill_buckets(std::span<AffinePoint<Params>> buckets, std::span<const std::u
     AffinePoint<Params>& bucket = buckets[group.first_bucket];
     bucket = (JacobianPoint<Params>::from_affine(bucket) + sum).to_affine();
   };
-  const std::vector<Group> groups = groups_of(
-      start, static_cast<std::uint32_t>(std::min(
-                 options.group_entries, kMaxGroupEntries * sizeof(G1Affine) / sizeof(buckets[0]))));
+  const std::vector<Group> groups = groups_of(start, entries_of_group(options.msm_entries));
   parallel::isolate([&] {
     parallel::for_each(groups.size(), [&](std::size_t i) {
       if (!options.stop.stop_requested()) add_group(groups[i]);

@@ -7,14 +7,11 @@
 // The parallel step of Pippenger's method that msm() and table_msm() have in common.
 namespace zkp::prover::math::inline ZKP_CURVE {
 
-// One task adds at most this many points of G1, or half as many of G2. That is enough for full batches, and fits the L2 cache.
-inline constexpr std::size_t kMaxGroupEntries = 16384;
-
 struct FillOptions {
   MsmBuffers& buffers;
   const std::stop_token& stop;
-  bool empty;  // All buckets are infinity at the start.
-  std::size_t group_entries = kMaxGroupEntries;
+  bool empty;               // All buckets are infinity at the start.
+  std::size_t msm_entries;  // The entries of the whole MSM, which decide the size of a task.
 };
 
 // Adds the points that entries[start[i]] through entries[start[i + 1] - 1] name to buckets[i], on

@@ -162,13 +162,17 @@ class Pippenger {
     return buckets_.values().subspan(first, count);
   }
 
+  [[nodiscard]] FillOptions fill_options(bool empty) const {
+    return {buffers_, options_.stop, empty, scalars_.terms().size() * scalars_.window_count()};
+  }
+
   // Adds the points of the chunk that begins with this term to the buckets of the block's windows.
   void add_chunk(std::size_t block, std::size_t first_term) {
     SortedEntries& sorted = buffers_.sorted.local();
     scalars_.sort(block * block_, windows_of_block(block), sorted);
     const std::span<Affine> buckets = buckets_of_block(block);
     fill_buckets<Params>(buckets, sorted.start(), sorted.entries.reveal(), chunk_.values(),
-                         {.buffers = buffers_, .stop = options_.stop, .empty = first_term == 0});
+                         fill_options(first_term == 0));
     if (first_term + kChunk < scalars_.terms().size()) return;
     if (scalars_.eisenstein() == nullptr) return sum_buckets(block, buckets);
     sum_eisenstein_buckets(block, buckets, sorted);
@@ -199,7 +203,7 @@ class Pippenger {
     list_filled_buckets(windows, buckets, sorted);
     base::SecretVector<Affine> lines(rows << log);
     fill_buckets<Params>(lines.reveal_mutable(), sorted.start(), sorted.entries.reveal(), buckets,
-                         {.buffers = buffers_, .stop = options_.stop, .empty = true});
+                         fill_options(true));
     const base::SecretVector<Affine> sums =
         buffers_.adder<Params>().sum_by_bits(lines.reveal(), log);
     for (std::size_t i = 0; i < windows.size(); ++i) {
@@ -305,8 +309,8 @@ std::uint64_t msm_buffer_bytes(std::size_t point_count) {
       std::min(kBlockEntries, EisensteinDigits::kMaxWindows * point_count) / 3;
   const std::size_t kept_buckets =
       std::max(point_count <= kChunkPoints<G1Affine> ? buckets : 0, in_block);
-  // A BucketAdder holds either the sums of a group or the sums of a window.
-  const std::size_t sums = std::max(2 * kMaxGroupEntries / 3, 3 * buckets / 2);
+  // A BucketAdder has the sums of a window, and lists that are about as large as the buckets.
+  const std::size_t sums = 3 * buckets / 2 + std::min(buckets, kBlockEntries / 3) + in_block / 2;
   return (sums + kept_buckets) * (sizeof(G1Affine) + sizeof(G2Affine)) + sorted * sizeof(Entry);
 }
 template MsmPlan plan_msm<G1Affine>(std::span<const Uint256>, DigitChoice);

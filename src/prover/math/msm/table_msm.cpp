@@ -110,12 +110,10 @@ class BucketRuns {
   [[nodiscard]] base::SecretVector<Affine> sum_of_run(std::size_t run) const {
     const std::size_t size = std::size_t{1} << run_log2_;
     const std::span<Affine> buckets = buffers_.empty_buckets<Params>(2 * size);
-    fill_buckets<Params>(buckets, sorted_.start().subspan(run * 2 * size, 2 * size + 1),
-                         sorted_.entries.reveal(), points_,
-                         {.buffers = buffers_,
-                          .stop = stop_,
-                          .empty = true,
-                          .group_entries = group_entries(sorted_.entries.size())});
+    fill_buckets<Params>(
+        buckets, sorted_.start().subspan(run * 2 * size, 2 * size + 1), sorted_.entries.reveal(),
+        points_,
+        {.buffers = buffers_, .stop = stop_, .empty = true, .msm_entries = sorted_.entries.size()});
     scale_odd_by_lambda(buckets, kernels_);
     BucketAdder<Params>& adder = buffers_.adder<Params>();
     for (std::size_t i = 0; i < 2 * size; i += 2) {
@@ -144,13 +142,6 @@ class BucketRuns {
       for (const auto& sums : by_bit) total = total + sums.reveal()[bit];
     }
     return total + runs;
-  }
-
-  // Returns how many of the entries one task adds. Each point of a table is read once, so larger
-  // tasks would only need more memory. Small tasks let many threads finish at about the same time.
-  static std::size_t group_entries(std::size_t entries) {
-    constexpr std::size_t kMin = 4096, kMax = 8192, kGroupsPerThread = 8;
-    return std::clamp(entries / (kGroupsPerThread * parallel::thread_count()), kMin, kMax);
   }
 
   const RowWindows& windows_;

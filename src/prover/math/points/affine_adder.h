@@ -14,6 +14,8 @@ template <class Params>
 class AffineAdder {
  public:
   using Affine = AffinePoint<Params>;
+  // A batch has at most this many additions, whose intermediate values fit into the L2 cache.
+  static constexpr std::size_t kCapacity = (std::size_t{64} << 10) / sizeof(Affine);
 
   // REQUIRES: `kernels` outlives this object.
   explicit AffineAdder(const Kernels& kernels)
@@ -36,10 +38,9 @@ class AffineAdder {
     if (count > 0) batch_adder_->add({a_.data(), b_.data(), out_.data(), negate_.data(), count});
   }
 
- private:
-  // A batch has at most this many additions, whose intermediate values fit into the L2 cache.
-  static constexpr std::size_t kCapacity = (std::size_t{64} << 10) / sizeof(Affine);
+  [[nodiscard]] BatchAdder<Params>& batch_adder() const { return *batch_adder_; }
 
+ private:
   std::unique_ptr<BatchAdder<Params>> batch_adder_;
   std::size_t count_ = 0;
   std::array<const Affine*, kCapacity> a_, b_;

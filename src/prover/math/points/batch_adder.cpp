@@ -31,6 +31,9 @@ class KernelAdder final : public BatchAdder<Params> {
     return kernel_.add(words_of(batch), scratch_.data(),
                        batch.are_secret ? invert_element<true> : invert_element<false>);
   }
+  bool accumulate(const Additions<Affine>& batch, RunningSums running) override {
+    return kernel_.accumulate(words_of(batch), running, scratch_.data(), invert_element<false>);
+  }
 
  private:
   static Additions<Point> words_of(const Additions<Affine>& batch) {

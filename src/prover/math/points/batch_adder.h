@@ -11,6 +11,8 @@ namespace zkp::prover::math::inline ZKP_CURVE {
 using kernels::Additions;
 using kernels::kNegateA;
 using kernels::kNegateB;
+using kernels::kSkipB;
+using kernels::RunningSums;
 
 // Adds batches of affine points, with one inversion per batch. It is not thread-safe.
 template <class Params>
@@ -20,6 +22,12 @@ class BatchAdder {
   // Returns false if a secret batch has failed. Other batches never fail.
   // REQUIRES: batch.count is at most the `capacity` with which the adder was made.
   virtual bool add(const Additions<AffinePoint<Params>>& batch) = 0;
+  // See AdditionKernel::accumulate(). After false, the caller must use add(). An adder without a form
+  // of its own for points always returns that. Any call of add() ends the running sums.
+  virtual bool accumulate(const Additions<AffinePoint<Params>>& /*batch*/,
+                          RunningSums /*running*/) {
+    return false;
+  }
 };
 
 // Returns the backend's kernel for this group, or null.

@@ -15,8 +15,8 @@ ZKP_LANES Mask secret_lanes(const Additions<Point>& batch) {
   return batch.are_secret ? ~Mask{} : Mask{};
 }
 
-// Pads the last, incomplete group of a batch with additions of infinity to infinity. A secret batch
-// cannot have those, and repeats an addition.
+// Pads the last, incomplete group of a batch with additions of infinity to infinity. A batch that
+// cannot have those repeats an addition.
 template <class Point>
 struct Padded {
   const Point* a[kLanes];
@@ -25,9 +25,9 @@ struct Padded {
   std::uint8_t negate[kLanes];
   Point nowhere;
 
-  Padded(const Additions<Point>& rest, bool are_secret) {
+  Padded(const Additions<Point>& rest, bool must_be_finite) {
     static constexpr Point kInfinity{};
-    const bool repeats = are_secret && rest.count > 0;
+    const bool repeats = must_be_finite && rest.count > 0;
     for (std::size_t i = 0; i < kLanes; ++i) {
       const bool there = i < rest.count;
       a[i] = there ? rest.a[i] : repeats ? rest.a[0] : &kInfinity;
@@ -47,18 +47,42 @@ ZKP_LANES Additions<Point> group_of(const Additions<Point>& batch, std::size_t i
           batch.count - first < kLanes ? batch.count - first : kLanes};
 }
 
-// Points are prefetched this many groups before they are needed.
-constexpr std::size_t kAhead = 4;
-
 template <class Point>
-ZKP_LANES void prefetch(const Additions<Point>& batch, std::size_t first) {
-  const std::size_t end = first + kLanes < batch.count ? first + kLanes : batch.count;
-  for (std::size_t i = first; i < end; ++i) {
+ZKP_LANES void prefetch_group(const Point* const* points, std::size_t count, std::size_t index) {
+  const auto prefetch_point = [&](std::size_t i) ZKP_INLINED {
     // Points are aligned to half of a cache line at least, so these are all of their lines.
-    for (std::size_t line = 0; line < sizeof(Point); line += 64) {
-      __builtin_prefetch(reinterpret_cast<const char*>(batch.a[i]) + line);
-      __builtin_prefetch(reinterpret_cast<const char*>(batch.b[i]) + line);
-    }
+    for (std::size_t line = 0; line < sizeof(Point); line += 64)
+      __builtin_prefetch(reinterpret_cast<const char*>(points[i]) + line);
+  };
+  if ((index + 1) * kLanes <= count) {
+    for (std::size_t i = 0; i < kLanes; ++i) prefetch_point(index * kLanes + i);
+  } else {
+    for (std::size_t i = index * kLanes; i < count; ++i) prefetch_point(i);
+  }
+}
+
+// Call this before each group. It asks for each point twice, because a processor can drop a
+// prefetch whose page is not in its TLB. On Zen 3, the second one saves 5 % of an MSM.
+template <class Point>
+ZKP_LANES void prefetch(const Point* const* points, std::size_t count, std::size_t index) {
+  constexpr std::size_t kAhead = 4;
+  for (std::size_t i = 0; index == 0 && i < 2 * kAhead; ++i) prefetch_group(points, count, i);
+  prefetch_group(points, count, index + kAhead);
+  prefetch_group(points, count, index + 2 * kAhead);
+}
+template <class Point>
+ZKP_LANES void prefetch(const Additions<Point>& batch, std::size_t index) {
+  prefetch(batch.a, batch.count, index);
+  prefetch(batch.b, batch.count, index);
+}
+
+// Calls visit(i, additions) for each group in turn, and prefetches `points`, which is batch.a or batch.b.
+template <class Point, class Visit>
+ZKP_LANES void for_groups(const Additions<Point> batch, Padded<Point>& rest,
+                          const Point* const* points, const Visit& visit) {
+  for (std::size_t i = 0; i * kLanes < batch.count; ++i) {
+    prefetch(points, batch.count, i);
+    visit(i, i < batch.count / kLanes ? group_of(batch, i) : rest.additions());
   }
 }
 

@@ -159,6 +159,7 @@ struct alignas(64) Work {
   Uncarried<2> x_sum;
   Coordinate<1> x_a;
   Uncarried<1> y_a;
+  Coordinate<1> running_y;  // A running sum is x_a and this.
   // These masks mark the lanes whose sum is infinity, a or b. to_infinity takes priority.
   Mask to_infinity, to_a, to_b;
 };
@@ -182,9 +183,8 @@ struct Adder {
     Padded<Point> rest(group_of(batch, full), batch.are_secret);
     const Mask secret = secret_lanes(batch);
     FqFactor<kProduct> product = one();
-    for (std::size_t i = 0; i < kAhead; ++i) prefetch(batch, i * kLanes);
     for (std::size_t i = 0; i < full; ++i) {
-      prefetch(batch, (i + kAhead) * kLanes);
+      prefetch(batch, i);
       prepare(group_of(batch, i), works[i], product, secret);
     }
     if (full * kLanes < batch.count) prepare(rest.additions(), works[full], product, secret);
@@ -199,6 +199,48 @@ struct Adder {
     return has_inverse;
   }
 
+  static bool accumulate(const Additions<Point>& batch, RunningSums running, void* scratch,
+                         Invert invert) {
+    const ArithmeticMode mode;
+    auto* const works = static_cast<Work<Group>*>(scratch);
+    const std::size_t full = batch.count / kLanes, groups = (batch.count + kLanes - 1) / kLanes;
+    Padded<Point> rest(group_of(batch, full), true);
+    Mask infinite;
+    if (!running.continues) {
+      for_groups(batch, rest, batch.a, [&](std::size_t i, const Additions<Point>& at) ZKP_INLINED {
+        Group::load(at.a, works[i].x_a, works[i].running_y);
+        infinite = infinite | Group::is_zero(works[i].running_y);
+      });
+    }
+    FqFactor<kProduct> product = one();
+    for_groups(batch, rest, batch.b, [&](std::size_t i, const Additions<Point>& at) ZKP_INLINED {
+      Coordinate<1> x_b, y_b;
+      Group::load(at.b, x_b, y_b);
+      infinite = infinite | Group::is_zero(y_b);
+      set_chords(at, works[i].x_a, works[i].running_y, x_b, y_b, works[i]);
+      works[i].to_a = bits_of(at.negate, kSkipB);
+      multiply_divisors(works[i], product);
+    });
+    const auto store_from = [&](std::size_t first) {
+      for (std::size_t i = first; i < groups; ++i)
+        Group::store(works[i].x_a, works[i].running_y,
+                     i < full ? batch.out + i * kLanes : rest.out);
+    };
+    bool has_inverse = false;
+    FqFactor<kProduct> inverse = inverse_over_d(product, invert, has_inverse);
+    if (infinite.any() || !has_inverse) {
+      if (running.continues) store_from(0);
+      return false;
+    }
+    for (std::size_t left = groups; left > 0;) {
+      const std::size_t count = left < kBlock ? left : kBlock;
+      left -= count;
+      keep_sums(count, &works[left], inverse, running.may_skip);
+    }
+    if (running.kept < batch.count) store_from(running.kept / kLanes);
+    return true;
+  }
+
  private:
   // The second pass takes this many groups of kLanes additions at once, which fit the L1 cache.
   static constexpr std::size_t kBlock = kLanes == 8 ? 4 : 64 / kFqWords;
@@ -206,6 +248,9 @@ struct Adder {
   [[gnu::noinline]] static void prepare(const Additions<Point>& at, Work<Group>& work,
                                         FqFactor<kProduct>& product_before, const Mask& secret) {
     if (!are_doublings(at) || !set_doublings(at, work, secret)) set_additions(at, work, secret);
+    multiply_divisors(work, product_before);
+  }
+  ZKP_LANES static void multiply_divisors(Work<Group>& work, FqFactor<kProduct>& product_before) {
     work.divisor = Group::divisor(work.run);
     work.product_before = product_before;
     product_before = factor_of(product(product_before, work.divisor.of(work.run)));
@@ -226,6 +271,16 @@ struct Adder {
     return true;
   }
 
+  ZKP_LANES static void set_chords(const Additions<Point>& at, const Coordinate<1>& x_a,
+                                   const Coordinate<1>& y_a, const Coordinate<1>& x_b,
+                                   const Coordinate<1>& y_b, Work<Group>& work) {
+    work.y_a = negated_where(bits_of(at.negate, kNegateA), y_a);
+    work.run = factor_of(difference(x_b, x_a));
+    work.rise =
+        Group::operand_of(difference(negated_where(bits_of(at.negate, kNegateB), y_b), work.y_a));
+    work.x_sum = sum(x_b, x_a);
+  }
+
   ZKP_LANES static void set_additions(const Additions<Point>& at, Work<Group>& work,
                                       const Mask& secret) {
     Coordinate<1> x_a, y_a, x_b, y_b;
@@ -235,11 +290,7 @@ struct Adder {
     const Mask infinite_b = Group::is_zero(y_b);
     const Mask same_x = Group::equal(x_a, x_b);
     work.x_a = x_a;
-    work.y_a = negated_where(bits_of(at.negate, kNegateA), y_a);
-    work.run = factor_of(difference(x_b, x_a));
-    work.rise =
-        Group::operand_of(difference(negated_where(bits_of(at.negate, kNegateB), y_b), work.y_a));
-    work.x_sum = sum(x_b, x_a);
+    set_chords(at, x_a, y_a, x_b, y_b, work);
     work.to_infinity = work.to_a = work.to_b = Mask{};
     if (((same_x | infinite_a | infinite_b) & ~secret).any()) [[unlikely]] {
       set_special(at, same_x, infinite_a, infinite_b, work);
@@ -287,9 +338,9 @@ struct Adder {
   // Runs the second pass. With s = slope / d and all coordinates divided by d^2, the sum is
   //   x = s^2 - x_a - x_b, y = d s (x_a - x) - y_a
   // Each step has its own loop, whose independent multiplications hide each other's latency.
-  [[gnu::noinline]] static void finish(const Additions<Point>& at, std::size_t count,
-                                       Work<Group>* works, FqFactor<kProduct>& inverse,
-                                       const Mask& secret) {
+  [[gnu::noinline]] static void compute_x(std::size_t count, Work<Group>* works,
+                                          FqFactor<kProduct>& inverse, Mask secret,
+                                          Coordinate<1> (&sum_x)[kBlock]) {
     for (std::size_t i = count; i-- > 0;) {
       works[i].product_before = factor_of(product(inverse, works[i].product_before));
       inverse = factor_of(product(inverse, works[i].divisor.of(works[i].run)));
@@ -298,15 +349,36 @@ struct Adder {
       const Work<Group>& work = works[i];
       works[i].rise = Group::quotient(work.rise, work.run, work.product_before);
     }
-    Coordinate<1> sum_x[kBlock];
     for (std::size_t i = 0; i < count; ++i) {
       sum_x[i] = canonical(difference(square(works[i].rise), works[i].x_sum), secret);
     }
+  }
+  ZKP_LANES static Coordinate<1> y_of_sum(const Work<Group>& work, const Coordinate<1>& x,
+                                          Mask secret) {
+    const auto to_sum = Group::operand_of(shifted<kHalfSlack>(difference(work.x_a, x)));
+    return canonical(difference(product(work.rise, to_sum), work.y_a), secret);
+  }
+
+  [[gnu::noinline]] static void keep_sums(std::size_t count, Work<Group>* works,
+                                          FqFactor<kProduct>& inverse, bool may_skip) {
+    Coordinate<1> sum_x[kBlock];
+    compute_x(count, works, inverse, {}, sum_x);
+    for (std::size_t i = 0; i < count; ++i) {
+      Work<Group>& work = works[i];
+      const Coordinate<1> y = y_of_sum(work, sum_x[i], {});
+      work.x_a = may_skip ? selected(work.to_a, work.x_a, sum_x[i]) : sum_x[i];
+      work.running_y = may_skip ? selected(work.to_a, work.running_y, y) : y;
+    }
+  }
+
+  [[gnu::noinline]] static void finish(const Additions<Point>& at, std::size_t count,
+                                       Work<Group>* works, FqFactor<kProduct>& inverse,
+                                       const Mask& secret) {
+    Coordinate<1> sum_x[kBlock];
+    compute_x(count, works, inverse, secret, sum_x);
     for (std::size_t i = 0; i < count; ++i) {
       const Work<Group>& work = works[i];
-      Coordinate<1> x = sum_x[i];
-      const auto to_sum = Group::operand_of(shifted<kHalfSlack>(difference(work.x_a, x)));
-      Coordinate<1> y = canonical(difference(product(work.rise, to_sum), work.y_a), secret);
+      Coordinate<1> x = sum_x[i], y = y_of_sum(work, x, secret);
       if ((work.to_infinity | work.to_a | work.to_b).any()) [[unlikely]] {
         take_special(at, i * kLanes, work, x, y);
       }
@@ -355,7 +427,7 @@ struct Adder {
 
 template <class Group>
 constexpr AdditionKernel<sizeof(typename Group::Point) / 16> kAdditionKernel = {
-    Adder<Group>::scratch_bytes, Adder<Group>::add_batch};
+    Adder<Group>::scratch_bytes, Adder<Group>::add_batch, Adder<Group>::accumulate};
 
 }  // namespace
 }  // namespace zkp::prover::math::kernels::inline ZKP_CURVE

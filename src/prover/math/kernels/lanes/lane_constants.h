@@ -10,6 +10,7 @@ namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 namespace {
 
 #define ZKP_LANES [[gnu::always_inline, maybe_unused]] inline
+#define ZKP_INLINED __attribute__((always_inline))  // This is ZKP_LANES for lambdas.
 // Fully unrolls the following loop, whose count must be known at compile time.
 #ifdef __clang__
 #define ZKP_UNROLL _Pragma("clang loop unroll(full)")

@@ -60,11 +60,29 @@ class SignedAdder {
     if (adder.load(batch, rest)) adder.compute_tangents();
     if constexpr (Degree == 2) adder.multiply_norms();
     const bool has_inverses = adder.invert_divisors(invert);
-    if constexpr (Degree == 2) adder.compute_numerators();
-    adder.compute_slopes();
-    adder.compute_x();
-    adder.compute_y_and_store();
+    adder.compute_slopes_and_x();
+    adder.compute_y([&](const Group& group, std::size_t c, const Limbs& y)
+                        ZKP_INLINED { group.store(c, y, adder.secret_); });
     return has_inverses;
+  }
+
+  static bool accumulate(const Additions<Point>& batch, RunningSums running, void* scratch,
+                         Invert invert) {
+    const ArithmeticMode mode(kToNearest);
+    Padded<Point> rest(group_of(batch, batch.count / kLanes), true);
+    const SignedAdder adder(static_cast<Group*>(scratch), (batch.count + kLanes - 1) / kLanes, {});
+    if (!running.continues && !adder.load_running(batch, rest)) return false;
+    const bool are_finite = adder.load_addends(batch, rest);
+    if constexpr (Degree == 2) adder.multiply_norms();
+    if (!are_finite || !adder.invert_divisors(invert)) {
+      if (running.continues) adder.store_running(0);
+      return false;
+    }
+    adder.compute_slopes_and_x();
+    adder.compute_y([may_skip = running.may_skip](Group& group, std::size_t c, const Limbs& y)
+                        ZKP_INLINED { group.keep(c, y, may_skip); });
+    if (running.kept < batch.count) adder.store_running(running.kept / kLanes);
+    return true;
   }
 
  private:
@@ -76,17 +94,21 @@ class SignedAdder {
   SignedAdder(Group* scratch, std::size_t groups, Mask secret)
       : begin_(scratch + 1), end_(begin_ + groups), secret_(secret) {}
 
-  // Loads the points, and in G1 multiplies the divisors. Returns whether any lane has a tangent.
-  [[gnu::noinline]] bool load(const Additions<Point> batch, Padded<Point>& rest) const {
-    Group* group = begin_ - 1;
+  ZKP_LANES Group* clear_first_group(Point& nowhere) const {
+    Group* const group = begin_ - 1;
     __builtin_memset(static_cast<void*>(group), 0, sizeof(Group));
     group->divisor() = small_constant(1);  // Any value but 0 will do, for both.
     group->product_before = {small_constant(1)};
-    for (Point*& out : group->out) out = &rest.nowhere;
+    for (Point*& out : group->out) out = &nowhere;
+    return group;
+  }
+
+  // Loads the points, and in G1 multiplies the divisors. Returns whether any lane has a tangent.
+  [[gnu::noinline]] bool load(const Additions<Point> batch, Padded<Point>& rest) const {
+    Group* group = clear_first_group(rest.nowhere);
     Mask tangents;
-    for (std::size_t i = 0; i < kAhead; ++i) prefetch(batch, i * kLanes);
     for (std::size_t i = 0; ++group != end_; ++i) {
-      prefetch(batch, (i + kAhead) * kLanes);
+      prefetch(batch, i);
       group->load(i < batch.count / kLanes ? group_of(batch, i) : rest.additions(), &rest.nowhere,
                   secret_);
       tangents = tangents | group->tangents;
@@ -95,6 +117,30 @@ class SignedAdder {
       }
     }
     return tangents.any();
+  }
+
+  // These two do the same for running sums, and return false if a point may be infinite.
+  [[gnu::noinline]] bool load_running(const Additions<Point>& batch, Padded<Point>& rest) const {
+    Mask doubtful;
+    for_groups(batch, rest, batch.a, [&](std::size_t i, const Additions<Point>& at) ZKP_INLINED {
+      doubtful = doubtful | begin_[i].load_running(at.a);
+    });
+    return !doubtful.any();
+  }
+  [[gnu::noinline]] bool load_addends(const Additions<Point>& batch, Padded<Point>& rest) const {
+    Group* group = clear_first_group(rest.nowhere);
+    Mask doubtful;
+    for_groups(batch, rest, batch.b,
+               [&](std::size_t /*i*/, const Additions<Point>& at) ZKP_INLINED {
+                 doubtful = doubtful | (++group)->load_addends(at);
+                 if constexpr (Degree == 1) {
+                   group->product_before = computed(group[-1].divisor() * group[-1].product_before);
+                 }
+               });
+    return !doubtful.any();
+  }
+  [[gnu::noinline]] void store_running(std::size_t first_group) const {
+    for (const Group* group = begin_ + first_group; group != end_; ++group) group->store_running();
   }
 
   // Computes and multiplies the divisors of G2.
@@ -211,7 +257,15 @@ class SignedAdder {
             ZKP_INLINED { group.part[c].compute_x(step, result); });
   }
 
-  [[gnu::noinline]] void compute_y_and_store() const {
+  ZKP_LANES void compute_slopes_and_x() const {
+    if constexpr (Degree == 2) compute_numerators();
+    compute_slopes();
+    compute_x();
+  }
+
+  // Calls finish(group, c, y) with the digits of each coefficient c of y.
+  template <class Finish>
+  [[gnu::noinline]] void compute_y(const Finish finish) const {
     Limbs y;
     run_pass<kMedium>(
         [](const Group& group, std::size_t c, const auto& compute) ZKP_INLINED {
@@ -220,9 +274,9 @@ class SignedAdder {
           if constexpr (Degree == 2)
             compute(product(part, &Coefficient::to_sum, &Coefficient::small_slope, c));
         },
-        [&](const Group& group, std::size_t c, const auto& result, std::size_t step) ZKP_INLINED {
+        [&](Group& group, std::size_t c, const auto& result, std::size_t step) ZKP_INLINED {
           group.part[c].compute_y(step, result, group.sign, y);
-          if (step == kTop) group.store(c, y, secret_);
+          if (step == kTop) finish(group, c, y);
         });
   }
 
@@ -233,7 +287,7 @@ class SignedAdder {
 template <std::size_t Degree>
 constexpr AdditionKernel<Degree * kWords> kSignedAdditionKernel = {
     SignedAdder<Degree>::scratch_bytes, SignedAdder<Degree>::add_batch,
-    SignedCurveCheck<Degree>::holds};
+    SignedAdder<Degree>::accumulate, SignedCurveCheck<Degree>::holds};
 
 }  // namespace
 }  // namespace zkp::prover::math::kernels::inline ZKP_CURVE

@@ -19,7 +19,7 @@ struct alignas(64) SignedGroup {
     Balanced<kInverted> inverse;      // 1 / divisor()
   };
   Doubles sign;  // ±1, the sign of a
-  Mask tangents;
+  Mask tangents, skipped;
   Point* out[kLanes];
   Small norm;  // This is run * conjugate(run) in G2.
 
@@ -40,6 +40,51 @@ struct alignas(64) SignedGroup {
     store_digits(y, kY + c * kWords, secret);
   }
 
+  // The next functions are for running sums, which are in x_a and y_a between two batches. Those
+  // that load return the lanes in which one word suggests an infinite point.
+  ZKP_LANES Mask load_running(const Point* const* points) {
+    Words word;
+    for (std::size_t c = 0; c < Degree; ++c) {
+      gather(points, kX + c * kWords, word);
+      part[c].x_a = digits_of(word);
+      gather(points, kY + c * kWords, word);
+      part[c].y_a = digits_of(word);
+    }
+    return equal(word[0], zero());
+  }
+  ZKP_LANES Mask load_addends(const Additions<Point>& at) {
+    for (std::size_t i = 0; i < kLanes; ++i) out[i] = at.out[i];
+    const Doubles opposite = take_signs(at.negate);
+    skipped = bits_of(at.negate, kSkipB);
+    Words word;
+    for (std::size_t c = 0; c < Degree; ++c) {
+      gather(at.b, kX + c * kWords, word);
+      part[c].set_x(part[c].x_a, digits_of(word));
+      gather(at.b, kY + c * kWords, word);
+      part[c].set_y(part[c].y_a, digits_of(word), opposite);
+    }
+    return equal(word[0], zero());
+  }
+  // Makes coefficient c of the sums that of the running sums, given the digits of y.
+  ZKP_LANES void keep(std::size_t c, const Limbs& y, bool may_skip) {
+    Coefficient& own = part[c];
+    if (may_skip) {
+      own.x_a = limbwise(
+          [&](std::size_t i) { return selected(skipped, own.x_a.limb[i], own.x.limb[i]); });
+      own.y_a =
+          limbwise([&](std::size_t i) { return selected(skipped, own.y_a.limb[i], y.limb[i]); });
+    } else {
+      own.x_a = limbwise([&](std::size_t i) { return own.x.limb[i]; });
+      own.y_a = y;
+    }
+  }
+  ZKP_LANES void store_running() const {
+    for (std::size_t c = 0; c < Degree; ++c) {
+      store_digits(part[c].x_a, kX + c * kWords, {});
+      store_digits(part[c].y_a, kY + c * kWords, {});
+    }
+  }
+
  private:
   static constexpr std::size_t kX = 0, kY = Degree * kWords;  // A coordinate starts at this word.
   using Words = Vector[kWords];
@@ -50,13 +95,18 @@ struct alignas(64) SignedGroup {
     scatter(word, at, out);
   }
 
+  // Sets `sign`. Returns 1 where the signs of a and b differ, and 0 elsewhere.
+  ZKP_LANES Doubles take_signs(const std::uint8_t* negate) {
+    const Mask minus_a = bits_of(negate, kNegateA), minus_b = bits_of(negate, kNegateB);
+    sign = selected(minus_a, all(-1), all(1));
+    return selected(minus_a ^ minus_b, all(1), all(0));
+  }
+
   // These functions return the lanes in which one word suggests an infinite point or equal x.
   // Any word can show that a lane is ordinary, so in G2 only those of the last coefficient count.
   ZKP_LANES Mask load_chords(const Additions<Point>& at) {
-    const Mask minus_a = bits_of(at.negate, kNegateA), minus_b = bits_of(at.negate, kNegateB);
-    sign = selected(minus_a, all(-1), all(1));
+    const Doubles opposite = take_signs(at.negate);
     tangents = {};
-    const Doubles opposite = selected(minus_a ^ minus_b, all(1), all(0));
     Mask doubtful;
     for (std::size_t c = 0; c < Degree; ++c) {
       Words a, b;

@@ -46,8 +46,6 @@ using Small = Balanced<kSmall>;
 
 ZKP_LANES Small small_constant(double value) { return {{{all(value)}}}; }
 
-#define ZKP_INLINED __attribute__((always_inline))  // This is ZKP_LANES for lambdas.
-
 // Returns the limbs limb(0) to limb(kTop).
 template <class Limb>
 ZKP_LANES Limbs limbwise(const Limb& limb) {

@@ -41,7 +41,7 @@ struct Coefficient {
   };
   Limbs x_a, y_a, minus_x_sum;
 
-  // These functions take the digits of coordinates.
+  // These functions take the digits of coordinates. Those of a may be of a lowered value.
   ZKP_LANES void set_x(const Limbs& of_a, const Limbs& of_b) {
     set_x_sum(of_a, of_b);
     run = balanced(limbwise([&](std::size_t i) { return of_b.limb[i] - of_a.limb[i]; }));

@@ -44,35 +44,73 @@ std::vector<AffinePoint<Params>> first_multiples(const JacobianPoint<Params>& po
   return multiples;
 }
 
+// Partial sums, to each of which a round adds one point or nothing, in the same time.
+template <class Params>
+class PartialSums {
+ public:
+  using Affine = AffinePoint<Params>;
+
+  PartialSums(std::span<const Affine> starts, const Kernels& kernels)
+      : adder_(kernels),
+        sums_(base::SecretVector<Affine>::copy_of(starts)),
+        addends_(starts.size()),
+        skips_(starts.size()) {
+    for (Affine& sum : sums_.reveal_mutable()) to_sums_.push_back(&sum);
+    for (Affine& addend : addends_.reveal_mutable()) to_addends_.push_back(&addend);
+  }
+
+  void set_addend(std::size_t i, const Affine& point, unsigned bit) {
+    *to_addends_[i] = point;
+    skips_.reveal_mutable()[i] = static_cast<std::uint8_t>((1 - bit) * kSkipB);
+  }
+  // Adds the first `count` addends. The next round has `next_count`, which is not more.
+  void add_round(std::size_t count, std::size_t next_count) {
+    continues_ = adder_.batch_adder().accumulate(
+        {to_sums_.data(), to_addends_.data(), to_sums_.data(), skips_.reveal().data(), count},
+        {.continues = continues_, .kept = next_count, .may_skip = true});
+    if (continues_) return;
+    using Words = Limbs<sizeof(Affine) / sizeof(std::uint64_t)>;
+    for (std::size_t i = 0; i < count; ++i)
+      adder_.add(to_addends_[i], *to_sums_[i], *to_addends_[i]);
+    adder_.flush();
+    for (std::size_t i = 0; i < count; ++i) {
+      *to_sums_[i] =
+          std::bit_cast<Affine>(select(skips_.reveal()[i] != 0, std::bit_cast<Words>(*to_sums_[i]),
+                                       std::bit_cast<Words>(*to_addends_[i])));
+    }
+  }
+  Affine total() && {
+    for (std::size_t half = sums_.size() / 2; half > 0; half /= 2) {
+      for (std::size_t i = 0; i < half; ++i)
+        adder_.add(to_sums_[i], *to_sums_[i], *to_sums_[half + i]);
+      adder_.flush();
+    }
+    return *to_sums_[0];
+  }
+
+ private:
+  AffineAdder<Params> adder_;
+  base::SecretVector<Affine> sums_, addends_;
+  base::SecretVector<std::uint8_t> skips_;
+  std::vector<Affine*> to_sums_, to_addends_;
+  bool continues_ = false;
+};
+
 // Returns the sum of `starts` and of the task's points whose bit is set.
 template <class Params>
 AffinePoint<Params> sum_of_task(const BitTask& task, std::span<const AffinePoint<Params>> starts,
                                 base::UnalignedSpan<AffinePoint<Params>> points,
                                 const ShortTerms& terms, const Kernels& kernels) {
-  using Affine = AffinePoint<Params>;
-  using Words = Limbs<sizeof(Affine) / sizeof(std::uint64_t)>;
-  base::SecretVector<Affine> memory(2 * starts.size());
-  Affine *const sums = memory.reveal_mutable().data(), *const next = sums + starts.size();
-  std::ranges::copy(starts, sums);
-  AffineAdder<Params> adder(kernels);
+  static_assert(kMaxPartialSums <= AffineAdder<Params>::kCapacity);
+  PartialSums<Params> sums(starts, kernels);
   for (std::size_t first = task.begin; first < task.end; first += starts.size()) {
     const std::size_t count = std::min(starts.size(), task.end - first);
-    for (std::size_t i = 0; i < count; ++i) {
-      next[i] = points[terms.indices[first + i]];
-      adder.add(&next[i], sums[i], next[i]);
-    }
-    adder.flush();
-    for (std::size_t i = 0; i < count; ++i) {
-      const bool is_set = (terms.scalars[first + i] >> task.bit & 1) != 0;
-      sums[i] = std::bit_cast<Affine>(
-          select(is_set, std::bit_cast<Words>(next[i]), std::bit_cast<Words>(sums[i])));
-    }
+    for (std::size_t i = 0; i < count; ++i)
+      sums.set_addend(i, points[terms.indices[first + i]],
+                      terms.scalars[first + i] >> task.bit & 1U);
+    sums.add_round(count, std::min(count, task.end - first - count));
   }
-  for (std::size_t half = starts.size() / 2; half > 0; half /= 2) {
-    for (std::size_t i = 0; i < half; ++i) adder.add(&sums[i], sums[i], sums[half + i]);
-    adder.flush();
-  }
-  return sums[0];
+  return std::move(sums).total();
 }
 
 }  // namespace

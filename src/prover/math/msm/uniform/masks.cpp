@@ -1,9 +1,10 @@
 #include "prover/math/msm/uniform/masks.h"
 
 #include <bit>
+#include <numeric>
 
+#include "prover/math/msm/bucket_adder.h"
 #include "prover/math/parallel/loops.h"
-#include "prover/math/points/affine_adder.h"
 #include "prover/math/random/chacha.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
@@ -26,21 +27,30 @@ template <class Params>
 base::Result<JacobianPoint<Params>> Masks::times(base::UnalignedSpan<AffinePoint<Params>> points,
                                                  std::span<const std::uint32_t> indices,
                                                  const Job& job) const {
-  constexpr std::size_t kMinRuns = 128;
-  const std::size_t run = shuffle_.size();
+  constexpr std::size_t kMinRuns = 128, kRunsAtOnce = 32;
+  const std::size_t run = shuffle_.size(), chunk = kRunsAtOnce * run;
   const std::size_t slice =
       run * std::max(kMinRuns, indices.size() / run / parallel::thread_count() + 1);
   std::vector<base::Result<JacobianPoint<Params>>> parts(
       (indices.size() + slice - 1) / slice, base::Error{base::ErrorCode::cancelled, "cancelled"});
   parallel::for_chunks(indices.size(), slice, [&](std::size_t begin, std::size_t end) {
-    std::vector<AffinePoint<Params>> sums(2 * run), addends(run);
-    AffineAdder<Params> adder(job.kernels);
-    for (std::size_t first = begin; first < end && !job.stop.stop_requested(); first += run) {
-      for (std::size_t i = first; i < std::min(first + run, end); ++i) {
-        const auto& addend = addends[i - first] = points[indices[i]];
-        for (const std::size_t entry : entries_of(i)) adder.add(&sums[entry], sums[entry], addend);
+    std::vector<AffinePoint<Params>> sums(2 * run), addends;
+    std::vector<std::uint32_t> start(2 * run + 1);
+    std::vector<Entry> entries;
+    BucketAdder<Params> adder(job.kernels);
+    for (std::size_t first = begin; first < end && !job.stop.stop_requested(); first += chunk) {
+      addends.resize(std::min(chunk, end - first));
+      entries.resize(2 * addends.size());
+      std::ranges::fill(start, 0);
+      for (std::size_t i = 0; i < addends.size(); ++i) {
+        addends[i] = points[indices[first + i]];
+        for (const std::size_t entry : entries_of(first + i)) ++start[entry];
       }
-      adder.flush();
+      std::partial_sum(start.begin(), start.end(), start.begin());
+      for (Entry i = 0; i < addends.size(); ++i) {
+        for (const std::size_t entry : entries_of(first + i)) entries[--start[entry]] = i;
+      }
+      adder.add_entries(start, entries, addends, sums, first == begin);
     }
     parts[begin / slice] = msm(sums, tables_.reveal(), job.kernels, {.stop = job.stop});
   });

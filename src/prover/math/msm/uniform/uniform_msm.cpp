@@ -84,7 +84,8 @@ base::UnalignedSpan<AffinePoint<Params>> UniformMsm<Params>::first_row() const {
 
 template <class Params>
 base::Result<UniformMsm<Params>> UniformMsm<Params>::plan(
-    const Points& points, base::FunctionRef<ValueRange(std::size_t)> range_of, const Job& job) {
+    const Points& points, base::FunctionRef<ValueRange(std::size_t)> range_of, const Job& job,
+    const Constants* known) {
   UniformMsm made;
   made.points_ = points;
   const auto row = made.first_row();
@@ -111,11 +112,15 @@ base::Result<UniformMsm<Params>> UniformMsm<Params>::plan(
     }
     made.counts_[bit] = made.short_.size();
   }
-  ZKP_TRY(made.sum_of_pattern_,
+  if (known != nullptr) {
+    made.constants_ = *known;
+    return made;
+  }
+  ZKP_TRY(made.constants_.sum_of_pattern,
           Masks(made.masked_.size(), Fr::one()).times(row, made.masked_, job));
-  made.sum_of_minimums_ = JacobianPoint<Params>::infinity();
+  made.constants_.sum_of_minimums = JacobianPoint<Params>::infinity();
   if (!shifted.empty()) {
-    ZKP_TRY(made.sum_of_minimums_,
+    ZKP_TRY(made.constants_.sum_of_minimums,
             msm(row, shifts, job.kernels, {.stop = job.stop, .indices = shifted}));
   }
   return made;
@@ -141,7 +146,7 @@ base::Status UniformMsm<Params>::add_rest(JacobianPoint<Params>& sum, ScalarOf s
     if (masked_.empty()) return;
     using Complete = CompletePoint<Params>;
     sum_of_masks.reveal_mutable() =
-        Complete::sum_of({{Complete(sum_of_pattern_), seed.factor}}).to_affine();
+        Complete::sum_of({{Complete(constants_.sum_of_pattern), seed.factor}}).to_affine();
   };
   base::Status added;
   const auto add_short_terms = [&] {
@@ -150,7 +155,7 @@ base::Status UniformMsm<Params>::add_rest(JacobianPoint<Params>& sum, ScalarOf s
   };
   parallel::invoke(add_short_terms, [&] { base::call_and_wipe_stack(multiply_pattern); });
   ZKP_CHECK(added);
-  sum = sum + (sum_of_minimums_ + -sum_of_masks.reveal());
+  sum = sum + (constants_.sum_of_minimums + -sum_of_masks.reveal());
   return {};
 }
 

@@ -31,10 +31,16 @@ class UniformMsm {
  public:
   using Points = decltype(Msm<Params>::points);
 
-  // Takes about a tenth of the time of the MSM. REQUIRES: the points outlive the result.
+  // What a plan computes from the points and the ranges.
+  struct Constants {
+    JacobianPoint<Params> sum_of_pattern, sum_of_minimums;
+  };
+
+  // Takes about a tenth of the time of the MSM, unless the constants of an equal plan are `known`.
+  // REQUIRES: the points outlive the result.
   static base::Result<UniformMsm> plan(const Points& points,
                                        base::FunctionRef<ValueRange(std::size_t)> range_of,
-                                       const Job& job);
+                                       const Job& job, const Constants* known = nullptr);
   static base::Result<UniformMsm> plan(const Points& points, const Job& job) {
     return plan(points, [](std::size_t) { return ValueRange{}; }, job);
   }
@@ -50,6 +56,7 @@ class UniformMsm {
   base::Status add_rest(JacobianPoint<Params>& sum, ScalarOf scalar_of, const MaskSeed& seed,
                         const Job& job) const;
 
+  [[nodiscard]] const Constants& constants() const { return constants_; }
   [[nodiscard]] std::size_t memory_bytes() const {
     return (masked_.size() + short_.size()) * sizeof(std::uint32_t) +
            minimums_.size() * sizeof(std::int16_t);
@@ -63,7 +70,7 @@ class UniformMsm {
   std::vector<std::uint32_t> masked_, short_;
   std::vector<std::int16_t> minimums_;  // Each short term has the lower end of its range here.
   std::vector<std::size_t> counts_;     // See ShortTerms.
-  JacobianPoint<Params> sum_of_pattern_, sum_of_minimums_;
+  Constants constants_;
 };
 
 extern template class UniformMsm<G1Params>;
