@@ -120,7 +120,7 @@ ZKP_API void zkp_job_set_warning(zkp_job* job, zkp_log_callback callback, void* 
  * ZKP_REDUCE_INPUTS=true, which is read once, does that for null and for jobs without this setting. */
 ZKP_API void zkp_job_set_reduce_inputs(zkp_job* job, int reduce);
 /* Limits the time for calculating one witness. The default, 0, means ten minutes. The translation
- * for the first uniform witness does not count, because it has a limit of instructions instead. */
+ * for the first uniform witness does not count. It may take ten times as long, up to ten minutes. */
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
 /* Limits the memory of witness programs that this job loads. The default, 0, means 4 GiB, which is
  * also the maximum. */
@@ -176,26 +176,25 @@ ZKP_API void zkp_program_free(zkp_program* program);
 
 /* --- timing ---------------------------------------------------------------------------------- */
 
-/* The time of a proof can reveal private inputs (docs/SECURITY.md). With the timing "uniform", the
- * work for a witness and its proof is the same for all inputs, and log lines may be lost. "default"
- * and "fastest" differ only in the cache that zkp_key_prepare() makes.
+/* With the timing "uniform", which is the default, the work for a witness and its proof is the same
+ * for all inputs. With "fastest", the time of a call can reveal private inputs (docs/SECURITY.md).
  *
- * A call is uniform if its job, its key or its program is. A key or program becomes uniform if the
- * job that loads it is, and a key also if it gets a uniform cache. It then stays so until it is
- * freed. The variable ZKP_TIMING, which is read once, applies to null and to jobs without a timing.
- * If it names no timing, calls fail.
+ * A call has the timing that its job names. Otherwise it has the one that was named for its key or
+ * program, by the job that loaded or prepared it. If those two differ, it is "uniform". If nothing
+ * names a timing, the variable ZKP_TIMING does, which is read once. If that is misspelt, calls fail.
  *
- * The job's warning callback is told what the time reveals when a key is prepared with "fastest".
- * It also gets the message of ZKP_VARIABLE_TIME, once for each program. */
+ * The first uniform call with a program translates it. If its time can still depend on its inputs,
+ * the job's warning callback is told so, once for each program. */
 
-/* Takes "default", "fastest" or "uniform". Anything else gives ZKP_INVALID_ARGUMENT. */
+/* Takes "uniform" or "fastest", and "default" means "uniform". Anything else gives
+ * ZKP_INVALID_ARGUMENT. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_job_set_timing(zkp_job* job, const char* timing);
-/* Returns "uniform" for a uniform key, "fastest" if its last cache was of that kind, and otherwise
- * "default". The string is valid forever. It is "" for null. */
+/* Returns the timing of proofs whose jobs name none. The string is valid forever. It is "" for null. */
 ZKP_API const char* zkp_key_timing(const zkp_key* key);
+/* Names the timing "uniform" for a key, so that ZKP_TIMING does not apply to it. */
 ZKP_API void zkp_key_make_uniform(zkp_key* key);
-/* Makes the program uniform, and translates it now unless that is done. ZKP_VARIABLE_TIME is a
- * warning to show: the program works, but its time can still depend on its inputs. */
+/* Does the same for a program, and translates it now unless that is done. ZKP_VARIABLE_TIME is a
+ * warning to show: the program works, but its time can depend on its inputs. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_program_make_uniform(zkp_program* program, const zkp_job* job);
 
 /* --- prepared keys --------------------------------------------------------------------------- */
@@ -212,8 +211,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_program_make_uniform(zkp_program* program, co
  * null, but most keys gain more with the .r1cs. To pause the call, block in its progress callback.
  * Keys for other proof systems than Groth16 give ZKP_INVALID_ARGUMENT.
  *
- * The cache has the job's timing. Without one, it is "uniform" if the key or the program is, and
- * otherwise that of ZKP_TIMING or "fastest", with which the time of a proof reveals the most. */
+ * The cache has the timing of this call. A cache for "fastest" is left unused by uniform proofs. */
 ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare(zkp_key* key, const void* r1cs, size_t r1cs_size,
                                                const zkp_program* program, const zkp_job* job);
 
@@ -226,7 +224,7 @@ typedef struct zkp_reference {
 /* Works like zkp_key_prepare(), and later proofs pay only for the values in which their witnesses
  * differ from the references. The cache reveals the references, so they must be made-up or public
  * data. The time of a proof shows roughly how much its witness differs from them, so they need the
- * timing "fastest".
+ * timing "fastest". If nothing names a timing, they name that one for the key.
  *
  * References that are inputs need `program`. All references are checked before the long work, with
  * the errors of zkp_calculate_witness() and zkp_prove(), except that a .wtns need not satisfy the
@@ -239,8 +237,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_key_prepare_with_references(
     const zkp_reference* references, size_t reference_count, const zkp_job* job, double* saving);
 
 /* Returns the number of proofs with one key after which the application should prepare that key.
- * The library never prepares a key by itself. Unless your user has asked for the preparation, give
- * its job the timing "default". */
+ * The library never prepares a key by itself. */
 ZKP_API unsigned zkp_proofs_before_preparing(void);
 
 /* These functions make the key use an existing cache. Both copy the cache into memory. */
@@ -348,8 +345,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_export_for_insecure_setup(
 /* These functions do the costly steps of Groth16 for another prover, such as gnark or arkworks. They read the
  * caller's arrays in place, at any alignment. `curve` is "bn254" or "bls12-381". A job limits their
  * threads and cancels them. After an error, the output is unchanged. The limit of `count` and of
- * `size` is 2^28. Their time depends on the scalars, so the timing "uniform" gives
- * ZKP_INVALID_ARGUMENT.
+ * `size` is 2^28. Their time depends on the scalars, whatever the job's timing is.
  *
  * A number modulo p is stored in Montgomery form, as in gnark and in a .zkey: the little-endian
  * integer value * 2^(8 n) mod p of n bytes. A scalar has 32 bytes, and a coordinate 32 on BN254 and

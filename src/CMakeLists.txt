@@ -25,7 +25,7 @@ zkp_module(cli/output_files DEPS files prover/circom/formats/generic)
 if(NOT EMSCRIPTEN)
   zkp_module(bindings/arithmetic PER_CURVE EACH_CURVE arithmetic_test DEPS bindings/c)  # for other provers
   zkp_module(bindings/rapidsnark DEPS bindings TEST_DEPS bindings/c)
-  zkp_program(prover DEPS bindings/rapidsnark cli/output_files)
+  zkp_program(prover DEPS bindings/rapidsnark cli/output_files prover/engine/one_shot)
 endif()
 
 if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)

@@ -35,7 +35,6 @@ base::Status KeyCache::install(InUse next, const prover::Job& job) {
   auto shared = std::make_shared<const InUse>(std::move(next));
   const base::Status used = shared->cache.use_for(key_, job.threads);
   if (!used.ok()) return unusable(shared->name, used.error());
-  if (key_.cache_timing() == prover::Timing::uniform) make_uniform();
   decltype(in_use_) replaced = std::move(shared);  // The old cache is freed after unlocking.
   const std::scoped_lock lock(mutex_);
   std::swap(in_use_, replaced);

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <atomic>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -35,18 +34,10 @@ class KeyCache {
   // cache has caused an invalid proof, frees it and returns data_loss.
   base::Result<std::shared_ptr<const InUse>> in_use() const;
 
-  // A key is uniform after this call or after a uniform cache, whichever caches it gets later. The
-  // jobs of its proofs must then say so.
-  void make_uniform() { is_uniform_ = true; }
-  [[nodiscard]] prover::Timing timing() const {
-    return is_uniform_ ? prover::Timing::uniform : key_.cache_timing();
-  }
-
  private:
   base::Status install(InUse next, const prover::Job& job);
 
   const prover::systems::LoadedKey& key_;
-  std::atomic<bool> is_uniform_ = false;
   std::mutex replacing_;  // install() holds this mutex for long, so proofs must not need it.
 
   mutable std::mutex mutex_;

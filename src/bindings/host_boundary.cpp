@@ -76,7 +76,7 @@ base::Result<prover::Job> default_job() {
   }
   ZKP_TRY(const auto timing, timing_of_environment());
   return prover::Job{
-      .kernels = **kernels, .random = random, .timing = timing.value_or(prover::Timing::standard)};
+      .kernels = **kernels, .random = random, .timing = timing.value_or(prover::Timing::uniform)};
 }
 
 std::string text_of(const base::Error& error) {

@@ -19,6 +19,7 @@ namespace math {
 struct Kernels;
 }
 
+using statement::plan_work;
 using statement::Timing;
 
 // The stages of a proof, in order. `key` and `program` are the fetching and loading of those files,
@@ -44,10 +45,8 @@ struct Job {
   std::chrono::milliseconds witness_time = kDefaultWitnessTime;  // The limit for one witness.
   // Receives the lines of circom's log(), which may contain private inputs.
   std::function<void(std::string_view line)> log = {};
-  // Timing::uniform makes the work for a witness and its proof the same for all inputs. With the
-  // other two, a proof has the timing of its key's cache.
-  Timing timing = Timing::standard;
-  // The ranges of the program that has calculated the witness, which make uniform proofs faster.
+  Timing timing = Timing::uniform;
+  // Ranges that hold for all witnesses of the circuit, which make uniform proofs faster.
   std::shared_ptr<const WireRanges> ranges = {};
 
   // Reports that a stage begins. Fails with cancelled if a stop was requested.

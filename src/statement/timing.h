@@ -1,7 +1,7 @@
 #pragma once
 
 #include <cstdint>
-#include <string>
+#include <optional>
 #include <string_view>
 
 #include "base/result.h"
@@ -10,30 +10,39 @@ namespace zkp::statement {
 
 // How much the time of a proof may depend on its witness (docs/SECURITY.md). Caches store the numbers.
 enum class Timing : std::uint8_t {
-  standard = 0,  // Users call this "default". The time reveals no more than with an unprepared key.
-  fastest = 1,   // A prepared key skips all work that the witness allows.
-  uniform = 2,   // The work is the same for every witness of the circuit.
+  fastest = 1,  // A proof skips all work that its witness allows.
+  uniform = 2,  // The work is the same for every witness of the circuit. This is the default.
 };
 
-// Returns "default", "fastest" or "uniform".
+// Returns "fastest" or "uniform".
 std::string_view name_of(Timing timing);
-// Fails with invalid_argument for any other name.
+// Also takes "default", for uniform. Fails with invalid_argument for any other name.
 base::Result<Timing> timing_named(std::string_view name);
 
-// Fails with invalid_argument if a key with this timing is to be prepared with references.
-base::Status check_references_allowed(Timing timing, std::size_t reference_count);
+// How a witness, a proof or a preparation is done.
+struct WorkPlan {
+  // If this is set, the witness comes from unrolled steps without branches, each sum has masks or
+  // proved ranges, and no reference is used.
+  bool is_uniform;
+  bool uses_cache;
+};
 
-// Whoever asks for Timing::fastest is told this once.
+// Decides how to work for a caller who wants this timing, with a key that may have a cache. Only the
+// caller can give up uniformity: a cache that was made for `fastest` is left unused otherwise.
+constexpr WorkPlan plan_work(Timing wanted, std::optional<Timing> of_cache = {}) {
+  const bool is_uniform = wanted != Timing::fastest;
+  return {.is_uniform = is_uniform,
+          .uses_cache = of_cache && (!is_uniform || of_cache != Timing::fastest)};
+}
+
+// Returns the timing of a preparation. Whoever gives references and names no timing asks for
+// `fastest`. Fails with invalid_argument if the named timing allows no references.
+base::Result<Timing> timing_of_preparation(std::optional<Timing> named,
+                                           std::size_t reference_count);
+
+// Whoever prepares a key or registers a circuit for Timing::fastest is told this.
 inline constexpr const char* kFastestTimingNotice =
     "With the timing \"fastest\", the time of a single proof can reveal private inputs, such as "
-    "the length of a message, to whoever sees how long it took. The timing \"uniform\" prevents "
-    "that";
-
-// Returns what somebody is told who asks a network for Timing::fastest.
-inline std::string fastest_notice_for_network() {
-  return std::string(kFastestTimingNotice) +
-         ". Every API key of the project sees that time, as prove_ms of each task, and so do the "
-         "receivers of webhooks and traces";
-}
+    "the length of a message, to whoever sees how long it took";
 
 }  // namespace zkp::statement

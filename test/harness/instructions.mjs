@@ -10,7 +10,7 @@ import { join } from "node:path";
  */
 function callgrind(command, suffixes, settings = {}) {
   const folder = mkdtempSync(join(tmpdir(), "zkp-instructions-"));
-  const [counts, env] = [join(folder, "counts"), { ...process.env, ...settings, ZKP_KERNELS: "portable" }];
+  const [counts, env] = [join(folder, "counts"), { ...process.env, ZKP_CACHE_MB: "0", ...settings, ZKP_KERNELS: "portable" }];
   // Threads that wait for work execute instructions too, so the command gets only one of the allowed processors.
   const processor = /^Cpus_allowed_list:\s*(\d+)/m.exec(readFileSync("/proc/self/status", "utf8"))[1];
   const valgrind = ["valgrind", "--tool=callgrind", `--callgrind-out-file=${counts}`];
@@ -33,7 +33,7 @@ export function countInstructions(zkp, zkey, wasm, inputs, options) {
   );
 }
 
-/** Returns the count for a whole process, which gets `settings` as further variables. */
+/** Returns the count for a whole process, which gets `settings` as further variables. By default, it has no user's cache. */
 export const countOfProcess = (command, settings) => callgrind(command, [""], settings)[0];
 
 /** Returns by how many percent the largest number exceeds the smallest. */

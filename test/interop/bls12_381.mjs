@@ -31,7 +31,8 @@ async function checkProofs(protocol, circuit, ptau) {
   if (protocol !== "groth16") return;
   await check(`${title}: snarkjs accepts the proof of a prepared key`, async () => {
     zkpOk("zkey", "prepare", paths.zkey, "--r1cs", paths.r1cs, "--wasm", paths.wasm, "--reference", paths.inputs);
-    const { status, stderr } = zkp("groth16", "fullprove", paths.inputs, paths.wasm, paths.zkey, paths.proof, paths.signals);
+    const files = [paths.inputs, paths.wasm, paths.zkey, paths.proof, paths.signals];
+    const { status, stderr } = zkp("groth16", "fullprove", ...files, "--timing", "fastest");
     assert.equal(status, 0);
     assert.doesNotMatch(stderr, /\.prepared/);
     assert.ok(await snarkjs.groth16.verify(key, ours, JSON.parse(readFileSync(paths.proof))));

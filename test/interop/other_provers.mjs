@@ -31,9 +31,9 @@ async function checkProvingKeys(curve) {
     for (const name of KEYS) {
       const key = saved(`${curve}_${name}`, readFileSync(data(`arkworks/${name}`)));
       const circuit = ["--r1cs", data("product.r1cs"), "--wasm", data("product.wasm")];
-      for (const options of [undefined, [], circuit, [...circuit, "--timing", "uniform"]]) {
+      for (const options of [undefined, [], circuit, [...circuit, "--timing", "fastest"]]) {
         if (options) zkpOk("zkey", "prepare", key, ...options);
-        zkpOk("groth16", "fullprove", inputs(), data("product.wasm"), key, ...outputs());
+        zkpOk("groth16", "fullprove", inputs(), data("product.wasm"), key, ...outputs(), ...(options?.slice(circuit.length) ?? []));
         await assertAccepted(verificationKeyOf(key));
       }
     }

@@ -57,7 +57,7 @@ export async function checkPreparedKeys() {
       assert.doesNotMatch(stderr, /zkp:/);
       await expectProofs();
       if (options.includes("--memory-mb")) return assert.ok(statSync(cache).size <= 2 ** 19);
-      assert.equal(zkpJson("bench", "groth16", zkey, wtns, "--cache", cache, "--runs", "1").timing, "fastest");
+      assert.equal(zkpJson("bench", "groth16", zkey, wtns, "--cache", cache, "--runs", "1").timing, "uniform");
     });
   }
   for (const kernels of ["portable", "adx", "avx2fma", "avx512f", "avx512ifma"]) {
@@ -120,7 +120,7 @@ export async function checkPreparedKeys() {
     const unused = withKey(compileCircuit("unused", "--O1"));
     const result = zkp("zkey", "prepare", unused.zkey, "--wasm", unused.wasm);
     assert.equal(result.status, 0);
-    assert.match(result.stderr, /unused.wasm is not in the cache, and remains interpreted: not all of its inputs/);
+    assert.match(result.stderr, /unused.wasm is not in the cache: not all of its inputs/);
   });
 
   await check("prepare names a file of another circuit, and overwrites none of its inputs", () => {
@@ -171,7 +171,7 @@ async function checkReferences({ otherWitness }) {
       for (const inputs of [first, like, unlike]) {
         const outputs = ["padded-proof.json", "padded-public.json"];
         const files = [inputs, wasm, zkey, ...outputs.map(file)];
-        const { status, stderr } = zkp("groth16", "fullprove", ...files);
+        const { status, stderr } = zkp("groth16", "fullprove", ...files, "--timing", "fastest");
         assert.deepEqual([status, stderr], [0, ""]);
         assert.ok(await snarkjs.groth16.verify(key, readJson(outputs[1]), readJson(outputs[0])));
       }

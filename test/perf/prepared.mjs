@@ -20,7 +20,7 @@ const { values: options, positionals: folders } = parseArgs({
     peer: { type: "string" },
   },
 });
-const threads = ["--threads", options.threads];
+const settings = ["--threads", options.threads, "--timing", "fastest"];
 
 for (const folder of folders) {
   useFolder();
@@ -31,9 +31,9 @@ for (const folder of folders) {
   const given = Object.entries({ "--r1cs": "circuit.r1cs", "--wasm": "circuit.wasm", "--reference": "reference.json" })
     .map(([option, name]) => [option, join(folder, name)])
     .filter(([, path]) => existsSync(path));
-  const preparation = !existsSync(cache) && timed([...zkp, "zkey", "prepare", zkey, ...given.flat(), ...threads]);
+  const preparation = !existsSync(cache) && timed([...zkp, "zkey", "prepare", zkey, ...given.flat(), ...settings]);
 
-  const bench = [...zkp, "bench", "groth16", zkey, witness, "--runs", statSync(zkey).size < 100e6 ? "3" : "1", "--json", ...threads];
+  const bench = [...zkp, "bench", "groth16", zkey, witness, "--runs", statSync(zkey).size < 100e6 ? "3" : "1", "--json", ...settings];
   const loaded = (more) => () => ({ ms: 1000 * JSON.parse(run([...bench, ...more])).seconds });
   const peer = options.peer && (() => timedPeer(options.peer, folder));
   const times = report(
@@ -47,7 +47,7 @@ for (const folder of folders) {
     run([...snarkjs, "groth16", "verify", key, signals, proof]);
     return () => timed(command);
   }
-  const ours = (itsKey) => whole([...zkp, "groth16", "prove", itsKey, witness, proof, signals, ...threads]);
+  const ours = (itsKey) => whole([...zkp, "groth16", "prove", itsKey, witness, proof, signals, ...settings]);
   const rapidsnark = options.rapidsnark && whole([options.rapidsnark, plain, witness, proof, signals]);
   report(`${basename(folder)}, process`, inTurn(options.rounds, { prepared: ours(zkey), plain: ours(plain), rapidsnark }));
 

@@ -18,7 +18,7 @@ const { values: options, positionals } = parseArgs({
   options: {
     proofs: { type: "string", default: "1000" },
     rounds: { type: "string", default: "7" },
-    only: { type: "string", default: "plain,default,fastest,uniform,uniform-no-r1cs" },
+    only: { type: "string", default: "uniform,uniform-prepared,fastest,fastest-prepared" },
     peer: { type: "string" },
   },
 });
@@ -26,14 +26,14 @@ const settings = options.only.split(",");
 const circuit = () => [file("circuit.zkey"), file("circuit.wasm")];
 const inputs = () => readdirSync(file("inputs")).map((name) => file(`inputs/${name}`));
 
-/** Returns the options for a setting. Those that are named after a timing have a cache. */
+/** Returns the options for a setting, which is a timing, and may have a cache for it. */
 function optionsOf(setting) {
-  if (setting === "plain") return [];
-  if (setting === "uniform-no-r1cs") return ["--timing", "uniform"];
-  const [[zkey, wasm], cache] = [circuit(), file(`${setting}.prepared`)];
+  const [timing, isPrepared] = setting.split("-");
+  const [[zkey, wasm], cache] = [circuit(), file(`${timing}.prepared`)];
+  if (!isPrepared) return ["--timing", timing];
   if (!existsSync(cache))
-    run([...zkp, "zkey", "prepare", zkey, "--r1cs", file("circuit.r1cs"), "--wasm", wasm, "--timing", setting, "-o", cache]);
-  return ["--cache", cache];
+    run([...zkp, "zkey", "prepare", zkey, "--r1cs", file("circuit.r1cs"), "--wasm", wasm, "--timing", timing, "-o", cache]);
+  return ["--timing", timing, "--cache", cache];
 }
 
 function bench(...args) {
@@ -70,7 +70,7 @@ function speed() {
   const [[zkey, wasm], typical, wtns] = [circuit(), file("inputs/typical.json"), file("witness.wtns")];
   run([...zkp, "wtns", "calculate", wasm, typical, wtns]);
   const programs = settings.map((setting) => [setting, () => bench("timing", zkey, wasm, typical, "--runs", "3", ...optionsOf(setting))]);
-  programs.push(["uniform-key-alone", () => bench("groth16", zkey, wtns, "--runs", "3", "--timing", "uniform")]);
+  programs.push(["uniform-key-alone", () => bench("groth16", zkey, wtns, "--runs", "3")]);
   const peer = options.peer && (() => timedPeer(options.peer, file(".")));
   report(basename(file(".")), inTurn(options.rounds, { peer, ...Object.fromEntries(programs) }));
 }

@@ -11,7 +11,7 @@
 #include "cli/output_files/output_files.h"
 #include "files/about_file.h"
 #include "files/user_file.h"
-#include "prover/engine/cache_beside_key.h"
+#include "prover/engine/one_shot/one_shot_key.h"
 #include "statement/proof_systems.h"
 
 namespace zkp::apps {
@@ -25,23 +25,26 @@ struct ProverPaths {
 
 base::Status prove(const ProverPaths& arguments) {
   // Check the options first, so that their errors are not blamed on a file.
-  ZKP_TRY(const auto options, bindings::default_job());
+  ZKP_TRY(auto job, bindings::default_job());
   ZKP_TRY(auto out, cli::OutputFiles::open(
                         {{arguments.proof, Kind::json}, {arguments.public_signals, Kind::json}},
                         {arguments.zkey, arguments.witness}, {}));
   ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
   auto found = std::async([&] { return prover::engine::find_flaws({.zkey = zkey.bytes()}); });
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
-  prover::engine::CacheBesideKey cache(arguments.zkey, options.threads);
-  ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), statement::kGroth16));
+  prover::engine::OneShotKey one_shot(arguments.zkey, job.timing, job.threads);
+  ZKP_TRY_FILE(const auto key, arguments.zkey, one_shot.load(zkey.bytes(), statement::kGroth16));
   ZKP_TRY_FILE(const auto flaws, arguments.zkey, found.get());
   for (const prover::systems::Flaw& flaw : prover::systems::public_flaws(flaws)) {
     fmt::print(stderr, "Warning: {}: {}\n", arguments.zkey, flaw.text);
   }
-  ZKP_TRY_FILE(const auto proof, arguments.witness, bindings::compact_proof(*key, wtns.bytes()));
-  if (const auto reason = cache.why_unused(*key)) {
+  job.ranges = one_shot.find_ranges(*key, job);
+  ZKP_TRY_FILE(const auto proof, arguments.witness,
+               bindings::compact_proof(*key, wtns.bytes(), job));
+  one_shot.keep_plan(*key);
+  if (const auto reason = one_shot.beside().why_unused(*key)) {
     fmt::print(stderr, "Warning: {}. It is ignored; `zkp zkey prepare` makes a new one\n",
-               files::about_file(cache.path(), *reason).message);
+               files::about_file(one_shot.beside().path(), *reason).message);
   }
   return out.save({base::as_bytes(proof.proof_json), base::as_bytes(proof.public_signals_json)});
 }

@@ -40,10 +40,6 @@ base::Result<base::ByteView> list_of(const void* data, std::size_t size_bytes, c
 template <class Step>
 base::Status run_step(const zkp_job* job, const Step& step) {
   ZKP_TRY(const auto context, job_of(job));
-  if (context.timing == prover::Timing::uniform) {
-    return wrong_arguments(
-        R"(the arithmetic for other provers does not have the timing "uniform")");
-  }
   return prover::math::parallel::run_on(context.threads, [&] { return step(context.unwatched()); });
 }
 

@@ -18,22 +18,21 @@ using Loaded = base::Result<std::unique_ptr<Handle>>;
 template <class Handle>
 using Load = Loaded<Handle> (*)(HeldFile, const zkp_job*);
 
-std::unique_ptr<zkp_key> key_handle_of(HeldKey held, const prover::Job& options) {
-  if (options.timing == prover::Timing::uniform) held.cache->make_uniform();
-  return std::make_unique<zkp_key>(std::move(held));
+std::unique_ptr<zkp_key> key_handle_of(HeldKey held, const zkp_job* job) {
+  return std::make_unique<zkp_key>(std::move(held), named_timing(nullptr, nullptr, job));
 }
 
 Loaded<zkp_key> load_key(HeldFile file, const zkp_job* job) {
   ZKP_TRY(const auto options, job_of(job));
   ZKP_TRY(HeldKey held, HeldKey::load(std::move(file), options.threads));
-  return key_handle_of(std::move(held), options);
+  return key_handle_of(std::move(held), job);
 }
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): a Load
 Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
-  ZKP_TRY(const auto options, job_of(job));
+  ZKP_CHECK(job_of(job));
   auto background = std::make_unique<base::BackgroundThread>();
-  // Unrolling starts with the second witness, because a caller that needs only one gains nothing.
+  // For `fastest`, unrolling starts with the second witness, because a single one gains nothing.
   ZKP_TRY(auto program,
           prover::engine::read_program(
               file.bytes(), {.limits = job == nullptr ? prover::circom::Limits{} : job->limits,
@@ -42,8 +41,7 @@ Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
   auto handle = std::make_unique<zkp_program>();
   handle->background = std::move(background);
   handle->program = std::move(program);
-  handle->is_uniform = options.timing == prover::Timing::uniform;
-  ZKP_CHECK(with_timing_of(nullptr, handle.get(), job, options));
+  handle->timing = named_timing(nullptr, nullptr, job);
   return handle;
 }
 
@@ -127,7 +125,7 @@ zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
     ZKP_CHECK(require(path, "path"));
     ZKP_TRY(const auto options, job_of(job));
     ZKP_TRY(HeldKey held, HeldKey::open(path, options));
-    *key = key_handle_of(std::move(held), options).release();
+    *key = key_handle_of(std::move(held), job).release();
     return {};
   };
   return call(ZKP_INVALID_ARGUMENT, work, key);

@@ -10,6 +10,11 @@
 
 // Defines the opaque handles of zkp.h, and the conversion of its arguments and errors.
 
+namespace zkp::bindings {
+// The timing that a caller has named for a key or a program, if any.
+using NamedTiming = std::atomic<std::optional<prover::Timing>>;
+}  // namespace zkp::bindings
+
 struct zkp_error {
   zkp_code code;
   std::string message;
@@ -38,6 +43,7 @@ struct zkp_job {
 
 struct zkp_key {
   zkp::bindings::HeldKey held;
+  zkp::bindings::NamedTiming timing;
   // This is NewCache::needed_mib of the last preparation.
   std::atomic<std::uint32_t> needed_mib = 0;
 };
@@ -45,7 +51,7 @@ struct zkp_key {
 struct zkp_program {
   std::unique_ptr<zkp::base::BackgroundThread> background;
   std::unique_ptr<const zkp::prover::engine::WitnessProgram> program;
-  std::atomic<bool> is_uniform = false;
+  zkp::bindings::NamedTiming timing;
   // This is set once a caller has learnt that the program's time can depend on its inputs.
   mutable std::atomic<bool> has_warned = false;
 };

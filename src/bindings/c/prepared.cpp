@@ -92,7 +92,8 @@ base::Result<double> give_new_cache(zkp_key& key, const engine::Preparation& pre
   return run_job(job, [&](const prover::Job& context) -> base::Result<double> {
     ZKP_TRY(auto cache, engine::prepare(*key.held.key, preparation, context));
     ZKP_CHECK(key.held.cache->use(std::move(cache.file), kCacheInMemory, context));
-    if (preparation.timing == prover::Timing::fastest) warn(job, statement::kFastestTimingNotice);
+    if (!prover::plan_work(preparation.timing).is_uniform)
+      warn(job, statement::kFastestTimingNotice);
     key.needed_mib = cache.needed_mib;
     if (cache.needed_mib != 0) {
       warn(job, fmt::format("the .r1cs was not used: raise the preparation's memory to {} MiB",
@@ -120,12 +121,15 @@ zkp_error* zkp_key_prepare_with_references(zkp_key* key, const void* r1cs, size_
   // A failed precondition means an assertion in a reference, and later a key of another system.
   zkp_code precondition_code = ZKP_UNSATISFIED;
   const auto work = [&]() -> zkp::base::Status {
-    ZKP_TRY(const auto context, job_of(job));
+    ZKP_TRY(auto context, job_of(job));
     ZKP_CHECK(require(key, "key"));
     if (reference_count != 0) ZKP_CHECK(require(references, "references"));
     engine::Preparation preparation;
-    ZKP_TRY(preparation.timing, timing_of_preparation(key, program, job));
-    ZKP_CHECK(zkp::statement::check_references_allowed(preparation.timing, reference_count));
+    const auto named = named_timing(key, program, job);
+    ZKP_TRY(preparation.timing,
+            zkp::statement::timing_of_preparation(named ? named : timing_of_environment().value(),
+                                                  reference_count));
+    context.timing = preparation.timing;
     std::optional<zkp::files::HeldFile> constraints;
     if (r1cs != nullptr || r1cs_size != 0) {
       ZKP_TRY(constraints, borrow(r1cs, r1cs_size, zkp::files::Kind::r1cs, "r1cs"));
@@ -140,8 +144,9 @@ zkp_error* zkp_key_prepare_with_references(zkp_key* key, const void* r1cs, size_
                             reduces_inputs(job), context));
     preparation.references = witnesses;
     precondition_code = ZKP_INVALID_ARGUMENT;
-    ZKP_CHECK(with_timing_of(key, program, job, context));
     ZKP_TRY(const double saved, give_new_cache(*key, preparation, job));
+    if (program != nullptr) warn_if_time_varies(*program, job, context);
+    if (named || reference_count != 0) key->timing = preparation.timing;
     if (saving != nullptr) *saving = saved;
     return {};
   };

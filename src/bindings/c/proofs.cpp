@@ -45,10 +45,9 @@ zkp_error* zkp_calculate_witness(const zkp_program* program, const char* inputs_
     ZKP_TRY(const auto inputs, read_inputs(*program, inputs_json, inputs_size, job));
     const auto step =
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::prover::circom::Witness> {
-      ZKP_TRY(const auto timed, with_timing_of(nullptr, program, job, context));
+      const auto timed = with_timing_of(nullptr, program, job, context);
       auto witness = engine::calculate_witness(*program->program, inputs, timed);
-      // The steps from a key's cache serve only proofs, so the program may have been interpreted.
-      ZKP_CHECK(with_timing_of(nullptr, program, job, context));
+      if (witness.ok()) warn_if_time_varies(*program, job, timed);
       return witness;
     };
     ZKP_TRY(const auto witness, run_job(job, step));
@@ -66,8 +65,7 @@ zkp_error* zkp_prove(const zkp_key* key, const void* wtns, size_t wtns_size, con
     ZKP_TRY(const auto witness, engine::read_witness(*key->held.key, file.bytes()));
     const auto step =
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::JsonProof> {
-      ZKP_TRY(const auto timed, with_timing_of(key, nullptr, job, context));
-      return engine::prove(*key->held.key, witness, timed);
+      return engine::prove(*key->held.key, witness, with_timing_of(key, nullptr, job, context));
     };
     ZKP_TRY(const auto proof, run_job(job, step));
     return deliver(proof, proof_json, public_json);
@@ -86,9 +84,10 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::JsonProof> {
       ZKP_CHECK(engine::check_one_circuit(*key->held.key, *program->program));
       offer_cache(*key, *program->program);
-      ZKP_TRY(const auto timed, with_timing_of(key, program, job, context));
-      return engine::for_caller_with_inputs(
-          engine::full_prove(*key->held.key, *program->program, inputs, timed));
+      const auto timed = with_timing_of(key, program, job, context);
+      auto proof = engine::full_prove(*key->held.key, *program->program, inputs, timed);
+      if (proof.ok()) warn_if_time_varies(*program, job, timed);
+      return engine::for_caller_with_inputs(std::move(proof));
     };
     ZKP_TRY(const auto proof, run_job(job, step));
     return deliver(proof, proof_json, public_json);

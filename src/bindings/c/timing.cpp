@@ -2,33 +2,28 @@
 #include "bindings/c/timing.h"
 
 namespace zkp::bindings {
-namespace {
 
-bool is_either_uniform(const zkp_key* key, const zkp_program* program) {
-  return (key != nullptr && key->held.cache->timing() == prover::Timing::uniform) ||
-         (program != nullptr && program->is_uniform);
+std::optional<prover::Timing> named_timing(const zkp_key* key, const zkp_program* program,
+                                           const zkp_job* job) {
+  if (job != nullptr && job->timing) return job->timing;
+  static_assert(prover::Timing::uniform > prover::Timing::fastest, "the safer one must win");
+  return std::max(key != nullptr ? key->timing.load() : std::nullopt,
+                  program != nullptr ? program->timing.load() : std::nullopt);
 }
 
-}  // namespace
-
-base::Result<prover::Job> with_timing_of(const zkp_key* key, const zkp_program* program,
-                                         const zkp_job* job, prover::Job context) {
-  if (is_either_uniform(key, program)) context.timing = prover::Timing::uniform;
-  if (context.timing != prover::Timing::uniform || program == nullptr) return context;
-  const base::Status uniform = program->program->make_uniform(context.stop);
-  if (uniform.ok()) return context;
-  if (uniform.error().code == base::ErrorCode::cancelled) return uniform.error();
-  const bool is_heard = job != nullptr && job->warning != nullptr;
-  if (is_heard && !program->has_warned.exchange(true)) warn(job, uniform.error().message);
+prover::Job with_timing_of(const zkp_key* key, const zkp_program* program, const zkp_job* job,
+                           prover::Job context) {
+  context.timing = named_timing(key, program, job).value_or(context.timing);
   return context;
 }
 
-base::Result<prover::Timing> timing_of_preparation(const zkp_key* key, const zkp_program* program,
-                                                   const zkp_job* job) {
-  if (job != nullptr && job->timing) return *job->timing;
-  if (is_either_uniform(key, program)) return prover::Timing::uniform;
-  ZKP_TRY(const auto timing, timing_of_environment());
-  return timing.value_or(prover::Timing::fastest);
+void warn_if_time_varies(const zkp_program& program, const zkp_job* job,
+                         const prover::Job& context) {
+  const bool is_heard = job != nullptr && job->warning != nullptr;
+  if (!is_heard || program.has_warned || !prover::plan_work(context.timing).is_uniform) return;
+  const base::Status uniform = program.program->make_uniform(context.stop);
+  if (uniform.ok() || uniform.error().code == base::ErrorCode::cancelled) return;
+  if (!program.has_warned.exchange(true)) warn(job, uniform.error().message);
 }
 
 }  // namespace zkp::bindings
@@ -48,18 +43,20 @@ zkp_error* zkp_job_set_timing(zkp_job* job, const char* timing) {
 }
 
 const char* zkp_key_timing(const zkp_key* key) {
+  const auto job = default_job();
+  if (key == nullptr || !job.ok()) return "";
   // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the names are literals
-  return key == nullptr ? "" : name_of(key->held.cache->timing()).data();
+  return name_of(key->timing.load().value_or(job->timing)).data();
 }
 
 void zkp_key_make_uniform(zkp_key* key) {
-  if (key != nullptr) key->held.cache->make_uniform();
+  if (key != nullptr) key->timing = zkp::prover::Timing::uniform;
 }
 
 zkp_error* zkp_program_make_uniform(zkp_program* program, const zkp_job* job) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_CHECK(require(program, "program"));
-    program->is_uniform = true;
+    program->timing = zkp::prover::Timing::uniform;
     ZKP_TRY(const auto context, job_of(job));
     zkp::base::Status uniform = program->program->make_uniform(context.stop);
     if (!uniform.ok() && uniform.error().code != zkp::base::ErrorCode::cancelled) {

@@ -1,11 +1,10 @@
-// Tests the functions of zkp.h for the timing. No test measures a time: a uniform witness logs
-// nothing, and a key keeps the plan of its first uniform proof in its memory.
+// Tests the functions of zkp.h for the timing. No test measures a time: a key keeps the plan of its first uniform proof in its memory.
 #include <vector>
 
 #include <gmock/gmock.h>
 
 #include "bindings/c/test_calls.h"
-#include "statement/timing.h"
+#include "prover/engine/prepared.h"
 
 namespace zkp::bindings::calls::timing_test {
 namespace {
@@ -38,10 +37,11 @@ class TimingOfCalls : public testing::Test {
   static Outcome prepare(zkp_key* key, const zkp_job* job) {
     return finish(zkp_key_prepare(key, nullptr, 0, nullptr, job));
   }
-  // Prepares the key, and returns the timing that its cache gives to another key.
-  std::string timing_of_new_cache(zkp_key* key, const zkp_job* job) const {
+  // Prepares the key, and returns the timing of its cache.
+  static std::string timing_of_new_cache(zkp_key* key, const zkp_job* job) {
     EXPECT_EQ(prepare(key, job), ZKP_OK);
-    return zkp_key_timing(open_key(KeyWithCache(zkey, export_cache(key).bytes).key.path()));
+    const std::string cache = export_cache(key).bytes;
+    return std::string(name_of(prover::engine::Cache::read({base::as_bytes(cache), {}})->timing()));
   }
 
   const std::string zkey = read(kProduct + "product.zkey"), wtns = read(kProduct + "product.wtns");
@@ -59,55 +59,49 @@ TEST_F(TimingOfCalls, RefusesUnknownNamesAndNull) {
   zkp_key_make_uniform(nullptr);
 }
 
-TEST_F(TimingOfCalls, AJobMakesOnlyItsOwnProofUniform) {
-  const auto key = key_from(zkey);
+TEST_F(TimingOfCalls, AProofIsUniformUnlessItsJobOrItsKeyAsksForFastest) {
+  EXPECT_TRUE(proves_uniformly(key_from(zkey)));
+  EXPECT_TRUE(proves_uniformly(key_from(zkey), job_with("default")));
+  EXPECT_FALSE(proves_uniformly(key_from(zkey), job_with("fastest")));
+  EXPECT_STREQ(zkp_key_timing(key_from(zkey)), "uniform");
+
+  const auto key = key_from(zkey, job_with("fastest")), told = key_from(zkey, job_with("fastest"));
+  EXPECT_STREQ(zkp_key_timing(key), "fastest");
   EXPECT_FALSE(proves_uniformly(key));
   EXPECT_TRUE(proves_uniformly(key, job_with("uniform")));
-  EXPECT_STREQ(zkp_key_timing(key), "default");
-}
-
-TEST_F(TimingOfCalls, AKeyStaysUniformWhateverItsJobsAndCachesSay) {
-  const std::string fastest = cache_of(zkey);
-  const KeyWithCache files(zkey, fastest);
-  EXPECT_TRUE(proves_uniformly(open_key(files.key.path(), job_with("uniform"))));
-  EXPECT_TRUE(proves_uniformly(key_from(zkey, job_with("uniform")), job_with("fastest")));
-
-  const auto told = key_from(zkey), prepared = key_from(zkey);
   zkp_key_make_uniform(told);
-  ASSERT_EQ(prepare(prepared, job_with("uniform")), ZKP_OK);
-  for (zkp_key* key : {told.handle.get(), prepared.handle.get()}) {
-    ASSERT_EQ(finish(zkp_key_use_cache(key, fastest.data(), fastest.size(), nullptr)), ZKP_OK);
-    EXPECT_STREQ(zkp_key_timing(key), "uniform");
-    EXPECT_TRUE(proves_uniformly(key));
-  }
+  EXPECT_TRUE(proves_uniformly(told));
 }
 
-TEST_F(TimingOfCalls, AProgramStaysUniformAndWarnsOnce) {
-  const auto program = open_program(with_loop, job_with("uniform"));
-  EXPECT_THAT(warnings, ElementsAre(HasSubstr("can reveal its inputs")));
+TEST_F(TimingOfCalls, ACacheDoesNotWeakenAKey) {
+  const auto prepared = key_from(zkey);
+  ASSERT_EQ(prepare(prepared, job_with("fastest")), ZKP_OK);
+  EXPECT_FALSE(proves_uniformly(prepared));
+  const auto key = open_key(KeyWithCache(zkey, export_cache(prepared).bytes).key.path());
+  EXPECT_STREQ(zkp_key_timing(key), "uniform");
+  EXPECT_TRUE(proves_uniformly(key));
+}
+
+TEST_F(TimingOfCalls, AProgramLogsAndWarnsOnceOfItsLoop) {
+  const auto program = open_program(with_loop);
+  EXPECT_EQ(calculate(program, kProductInputs, job_with("fastest")).bytes, wtns);
+  EXPECT_EQ(warnings, Lines());
   EXPECT_EQ(calculate(program, kProductInputs, job_with(nullptr)).bytes, wtns);
-  EXPECT_EQ(logged, Lines());
-  EXPECT_EQ(warnings.size(), 1U);
+  EXPECT_EQ(full_prove(key_from(zkey), program, kProductInputs, job_with(nullptr)), ZKP_OK);
+  EXPECT_EQ(logged, Lines(3, "y is 7"));
+  EXPECT_THAT(warnings, ElementsAre(testing::EndsWith(
+                            "can reveal its inputs, because how often a loop runs depends on an "
+                            "input in the function skip_zero, called in the template Skip")));
   EXPECT_EQ(finish(zkp_program_make_uniform(program, nullptr)), ZKP_VARIABLE_TIME);
   EXPECT_EQ(finish(zkp_program_make_uniform(open_program(kProduct + "product.wasm"), nullptr)),
             ZKP_OK);
 }
 
-TEST_F(TimingOfCalls, AUniformKeyMakesTheWitnessUniform) {
-  const auto key = key_from(zkey, job_with("uniform"));
-  const auto program = open_program(with_loop);
-  EXPECT_EQ(full_prove(key, program, kProductInputs, job_with(nullptr)), ZKP_OK);
-  EXPECT_EQ(logged, Lines());
-  EXPECT_THAT(warnings, ElementsAre(HasSubstr("can reveal its inputs")));
-  EXPECT_EQ(calculate(program, kProductInputs, job_with(nullptr)), ZKP_OK);
-  EXPECT_EQ(logged, Lines{"y is 7"});
-}
-
-TEST_F(TimingOfCalls, APreparationIsFastestAndSaysSoUnlessAnotherTimingIsChosen) {
-  EXPECT_EQ(timing_of_new_cache(key_from(zkey), job_with("default")), "default");
-  EXPECT_EQ(timing_of_new_cache(key_from(zkey), job_with("uniform")), "uniform");
-  EXPECT_EQ(timing_of_new_cache(key_from(zkey, job_with("uniform")), nullptr), "uniform");
-  EXPECT_EQ(timing_of_new_cache(key_from(zkey), job_with(nullptr)), "fastest");
+TEST_F(TimingOfCalls, APreparationIsUniformUnlessItAsksForFastestAndIsWarned) {
+  EXPECT_EQ(timing_of_new_cache(key_from(zkey), job_with(nullptr)), "uniform");
+  EXPECT_EQ(timing_of_new_cache(key_from(zkey), job_with("default")), "uniform");
+  EXPECT_EQ(timing_of_new_cache(key_from(zkey, job_with("fastest")), nullptr), "fastest");
+  EXPECT_EQ(timing_of_new_cache(key_from(zkey), job_with("fastest")), "fastest");
   EXPECT_THAT(warnings, ElementsAre(statement::kFastestTimingNotice));
 }
 
@@ -122,11 +116,16 @@ TEST_F(TimingOfCalls, APreparationWarnsIfTheRangesOfTheConstraintsDoNotFit) {
   EXPECT_THAT(warnings, ElementsAre(HasSubstr("memory to 1 MiB")));
 }
 
-TEST_F(TimingOfCalls, AUniformKeyTakesNoReferences) {
+TEST_F(TimingOfCalls, ReferencesAskForFastestUnlessUniformWasNamed) {
   const zkp_reference reference{wtns.data(), wtns.size()};
-  EXPECT_EQ(finish(zkp_key_prepare_with_references(key_from(zkey, job_with("uniform")), nullptr, 0,
-                                                   nullptr, &reference, 1, nullptr, nullptr)),
-            ZKP_INVALID_ARGUMENT);
+  const auto prepare_with_it = [&](zkp_key* key) {
+    return finish(
+        zkp_key_prepare_with_references(key, nullptr, 0, nullptr, &reference, 1, nullptr, nullptr));
+  };
+  EXPECT_EQ(prepare_with_it(key_from(zkey, job_with("uniform"))), ZKP_INVALID_ARGUMENT);
+  const auto key = key_from(zkey);
+  EXPECT_EQ(prepare_with_it(key), ZKP_OK);
+  EXPECT_STREQ(zkp_key_timing(key), "fastest");
 }
 
 // The library reads the variable once, so each case needs a new process.
@@ -136,15 +135,13 @@ TEST_F(TimingOfCalls, TheVariableAppliesWhereNoTimingIsChosen) {
     base::set_variable("ZKP_TIMING", timing);
     std::_Exit(check() ? 0 : 1);
   };
-  const auto is_uniform = [this] {
-    const auto key = key_from(zkey, job_with("default"));
-    return !proves_uniformly(key, job_with("default")) && proves_uniformly(key);
+  const auto is_fastest = [this] {
+    const auto key = key_from(zkey);
+    return !proves_uniformly(key) && proves_uniformly(key, job_with("uniform"));
   };
-  const auto is_default = [this] {
-    return timing_of_new_cache(key_from(zkey), nullptr) == "default";
-  };
+  const auto is_default = [this] { return proves_uniformly(key_from(zkey)); };
   const auto is_refused = [this] { return key_from(zkey) == ZKP_INVALID_ARGUMENT; };
-  EXPECT_EXIT(exit_with("uniform", is_uniform), testing::ExitedWithCode(0), "");
+  EXPECT_EXIT(exit_with("fastest", is_fastest), testing::ExitedWithCode(0), "");
   EXPECT_EXIT(exit_with("default", is_default), testing::ExitedWithCode(0), "");
   EXPECT_EXIT(exit_with("unifrom", is_refused), testing::ExitedWithCode(0), "");
 }

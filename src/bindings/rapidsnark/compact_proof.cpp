@@ -1,6 +1,5 @@
 #include "bindings/rapidsnark/compact_proof.h"
 
-#include "bindings/host_boundary.h"
 #include "prover/engine/prove.h"
 #include "prover/engine/systems.h"
 #include "statement/proof_systems.h"
@@ -12,8 +11,7 @@ const prover::systems::ProofSystem& groth16_for(base::ByteView zkey) {
 }
 
 base::Result<statement::JsonProof> compact_proof(const prover::systems::LoadedKey& key,
-                                                 base::ByteView wtns) {
-  ZKP_TRY(const auto job, default_job());
+                                                 base::ByteView wtns, const prover::Job& job) {
   ZKP_TRY(const auto witness, prover::engine::read_witness(key, wtns));
   ZKP_TRY(statement::JsonProof proof, prover::engine::prove(key, witness, job));
   const auto is_space = [](char letter) { return letter == ' ' || letter == '\n'; };

@@ -10,6 +10,6 @@ const prover::systems::ProofSystem& groth16_for(base::ByteView zkey);
 
 // Proves a witness (.wtns) with engine::prove(), and returns JSON without white space.
 base::Result<statement::JsonProof> compact_proof(const prover::systems::LoadedKey& key,
-                                                 base::ByteView wtns);
+                                                 base::ByteView wtns, const prover::Job& job);
 
 }  // namespace zkp::bindings

@@ -101,7 +101,8 @@ Status prove_into(const HeldKey& held, const ProveCall& request, int& code) {
   ZKP_CHECK(require(public_size, "the size of the public signals"));
   ZKP_TRY(const base::ByteView witness, view_of(wtns, wtns_size, "the witness"));
   ZKP_TRY(const HeldFile file, HeldFile::borrow(witness, Kind::wtns));
-  const auto proof = compact_proof(*held.key, file.bytes());
+  ZKP_TRY(const auto job, default_job());
+  const auto proof = compact_proof(*held.key, file.bytes(), job);
   if (!proof.ok()) {
     if (proof.error().code == ErrorCode::conflict) code = PROVER_INVALID_WITNESS_LENGTH;
     return proof.error();

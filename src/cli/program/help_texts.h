@@ -113,7 +113,7 @@ zkp certs renew certs --days 90
 zkp certs show certs
 zkp bench groth16 vote.zkey witness.wtns
 zkp bench witness vote.wasm input.json
-zkp bench timing vote.zkey vote.wasm yes.json no.json --timing uniform
+zkp bench timing vote.zkey vote.wasm yes.json no.json
 zkp bench msm --log 18 --group g2
 zkp bench ntt --log 20 --threads 4
 zkp bench field --curve bls12381

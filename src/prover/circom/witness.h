@@ -68,15 +68,12 @@ struct CalculateOptions {
   Limits limits = {};
   std::stop_token stop = {};
   // The callback for each line that the circuit logs with log(). Lines may contain private inputs.
-  // If it is set, a program that may log runs in the interpreter, and not as faster unrolled steps.
   std::function<void(std::string_view line)> log = {};
   // Whether the caller will verify the witness's proof, and call the program's refute() if it is
   // invalid. Only then may the program use unrolled steps that come from an untrusted source.
   bool is_verified = false;
   // Whether to avoid the interpreter, whose time depends on the inputs, wherever that is possible.
   bool is_uniform = false;
-  // Whether unrolled steps use their uniform operators even without that.
-  bool prefers_uniform_steps = false;
   const math::Kernels* kernels = nullptr;  // Unrolled steps multiply faster with these.
 };
 

@@ -19,6 +19,10 @@ using circom::test_file;
 
 class Groth16Blinding : public testing::Test {
  protected:
+  // Masks would take random numbers too. uniform_test.cpp compares their proofs with the plain ones.
+  Job job_with(base::Random& random) const {
+    return {.kernels = kernels_, .random = random, .timing = Timing::fastest};
+  }
   // `prove` gets one source of random numbers for two proofs.
   template <class Prove>
   void expect_proofs_of_the_plain_prover(const Prove& prove) {
@@ -32,11 +36,11 @@ class Groth16Blinding : public testing::Test {
   }
   void expect_them_with_both_runners() {
     expect_proofs_of_the_plain_prover([&](base::Random& random) {
-      return engine::prove(*key_, witness_, {kernels_, random}).value();
+      return engine::prove(*key_, witness_, job_with(random)).value();
     });
     math::LocalExecutors local(2, kernels_);
     expect_proofs_of_the_plain_prover([&](base::Random& random) {
-      const Job job{kernels_, random};
+      const Job job = job_with(random);
       const auto proving = dynamic_cast<const systems::StepwiseKey&>(*key_).begin_proof(
           witness_, job, local.dispatcher);
       while (true) {
@@ -57,10 +61,7 @@ TEST_F(Groth16Blinding, OfALoadedKey) { expect_them_with_both_runners(); }
 TEST_F(Groth16Blinding, OfAPreparedKey) {
   base::SeededRandom random(1);
   const base::Bytes r1cs = test_file("product.r1cs");
-  const auto cache =
-      prepare(*key_, {.constraints = r1cs, .timing = Timing::fastest}, {kernels_, random})
-          .value()
-          .file;
+  const auto cache = prepare(*key_, {.constraints = r1cs}, {kernels_, random}).value().file;
   ASSERT_TRUE(Cache::read(cache)->use_for(*key_).ok());
   expect_them_with_both_runners();
   EXPECT_EQ(key_->cache_state(), systems::CacheState::in_use);

@@ -4,13 +4,15 @@
 
 namespace zkp::prover::engine {
 
-CacheBesideKey::CacheBesideKey(const std::string& key_path, unsigned threads)
+CacheBesideKey::CacheBesideKey(const std::string& key_path, Timing timing, unsigned threads)
     : path_(cache_path_of(key_path)), threads_(threads) {
   auto cache = Cache::read_beside(key_path, threads, Cache::map_file, base::MappedFile::evict);
-  if (cache.ok()) {
+  if (cache.ok() && !*cache) return;
+  const base::Status usable = cache.ok() ? (*cache)->check_serves(timing) : cache.error();
+  if (usable.ok()) {
     cache_ = *std::move(cache);
   } else {
-    problem_ = cache.error();
+    problem_ = usable.error();
   }
 }
 
@@ -30,7 +32,7 @@ base::Result<std::unique_ptr<const systems::LoadedKey>> CacheBesideKey::load_key
 }
 
 std::optional<base::Error> CacheBesideKey::why_unused(const systems::LoadedKey& key) const {
-  if (key.cache_state() != systems::CacheState::refuted) return problem_;
+  if (!cache_ || key.cache_state() != systems::CacheState::refuted) return problem_;
   return base::Error{
       base::ErrorCode::data_loss,
       "it gave an invalid proof, perhaps because it was made with another .r1cs or .wasm"};

@@ -8,14 +8,11 @@ namespace zkp::prover::engine {
 // pages are released after they are checked, so the process holds only those that the proof reads.
 class CacheBesideKey {
  public:
-  // Reads the cache, if there is one.
-  CacheBesideKey(const std::string& key_path, unsigned threads);
+  // Reads the cache, if there is one that serves this timing.
+  CacheBesideKey(const std::string& key_path, Timing timing, unsigned threads);
 
   [[nodiscard]] const std::string& path() const { return path_; }
-  // Returns the timing for the proof's job: that of a uniform cache, and otherwise the wanted one.
-  [[nodiscard]] Timing timing_for(Timing wanted) const {
-    return cache_ && cache_->timing() == Timing::uniform ? Timing::uniform : wanted;
-  }
+  [[nodiscard]] bool has_cache() const { return cache_.has_value(); }
   // Does the same as Cache::use_for(). Another thread may be in load_key().
   void use_for(const WitnessProgram& program) const;
 

@@ -14,6 +14,9 @@ namespace {
 
 using circom::witness::UnrollLimits;
 
+// An unrolling for which a witness waits may take this many times the witness's limit of time.
+constexpr int kWitnessesPerUnrolling = 10;
+
 // Returns the signals and buses without their fields, so that each value occurs once.
 std::vector<circom::witness::Signal> outer_signals(
     const circom::witness::DeclaredInputs& declared) {
@@ -47,6 +50,7 @@ base::Error with_reason_and_subject(const base::Error& error) {
 
 bool is_transient(const base::Error& error) {
   return error.code == base::ErrorCode::cancelled ||
+         error.code == base::ErrorCode::deadline_exceeded ||
          error.code == base::ErrorCode::resource_exhausted;
 }
 
@@ -94,7 +98,8 @@ WitnessProgram::Mode CircomProgram::mode() const {
 base::Result<circom::Witness> CircomProgram::calculate(
     const circom::Inputs& inputs, const circom::CalculateOptions& options) const {
   if (options.is_uniform) {
-    const base::Status unrolled = unroll_for_uniform_time(options.is_verified, options.stop);
+    const base::Status unrolled =
+        unroll_for_uniform_time(options.is_verified, options.limits.time, options.stop);
     if (!unrolled.ok() && is_transient(unrolled.error()))
       return with_reason_and_subject(unrolled.error());
   }
@@ -117,19 +122,22 @@ base::Result<circom::Witness> CircomProgram::interpret(
 }
 
 base::Status CircomProgram::unroll(std::uint64_t memory_bytes, const std::stop_token& stop) const {
-  return mode() == Mode::interpreted ? unroll_anew(memory_bytes, stop) : base::Status();
+  const bool has_foreign_steps =
+      code().unrolled().trust == circom::witness::Program::Trust::foreign;
+  if (mode() != Mode::interpreted && !has_foreign_steps) return {};
+  return unroll_anew(UnrollLimits::for_memory(memory_bytes, stop));
 }
 
-base::Status CircomProgram::unroll_anew(std::uint64_t memory_bytes,
-                                        const std::stop_token& stop) const {
+base::Status CircomProgram::unroll_anew(const UnrollLimits& limits) const {
   const circom::witness::DeclaredInputs& declared = code().image().inputs;
   if (!declared.are_known() && code().input_count() != 0) {
     return base::Error{base::ErrorCode::failed_precondition, "it does not declare its inputs"};
   }
-  return code().unroll(outer_signals(declared), UnrollLimits::for_memory(memory_bytes, stop));
+  return code().unroll(outer_signals(declared), limits);
 }
 
 base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
+                                                    std::chrono::milliseconds witness_time,
                                                     const std::stop_token& stop) const {
   using Trust = circom::witness::Program::Trust;
   std::unique_lock lock(state_->unrolling_mutex, std::defer_lock);
@@ -145,8 +153,11 @@ base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
   ZKP_CHECK(state_->unrolling_result);
   if (has_steps && accepts_foreign) return {};
   const Options& options = state_->options;
-  base::Status unrolled =
-      unroll_anew(std::min(options.max_unrolling_bytes, options.limits.memory_bytes), stop);
+  UnrollLimits limits = UnrollLimits::for_memory(
+      std::min(options.max_unrolling_bytes, options.limits.memory_bytes), stop);
+  limits.time =
+      std::min(limits.time / kWitnessesPerUnrolling, witness_time) * kWitnessesPerUnrolling;
+  base::Status unrolled = unroll_anew(limits);
   if (!unrolled.ok() && !is_transient(unrolled.error())) state_->unrolling_result = unrolled;
   return unrolled;
 }
@@ -154,18 +165,18 @@ base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
 base::Status CircomProgram::make_uniform(const std::stop_token& stop) const {
   const auto warning = [](const std::string& cause) {
     return base::Error{base::ErrorCode::failed_precondition,
-                       "the time of the witness program can reveal its inputs even with the timing "
-                       "\"uniform\", because " +
-                           cause};
+                       "the time of the witness program can reveal its inputs, because " + cause};
   };
-  if (base::Status unrolled = unroll_for_uniform_time(true, stop); !unrolled.ok()) {
+  if (base::Status unrolled = unroll_for_uniform_time(true, state_->options.limits.time, stop);
+      !unrolled.ok()) {
     if (unrolled.error().code == base::ErrorCode::cancelled) return unrolled;
-    return warning("it cannot be unrolled: " + unrolled.error().message);
+    const bool names_cause = unrolled.error().code == base::ErrorCode::failed_precondition;
+    return warning((names_cause ? "" : "it cannot be unrolled: ") + unrolled.error().message);
   }
   const auto steps = code().unrolled().steps;
   if (!steps) return warning("its unrolled form gave a wrong witness");
   if (steps->guesses_paths.value_or(true))
-    return warning("an input decides how often a loop runs, or whether it logs");
+    return warning("how often a loop runs depends on an input" + steps->place_of_guess);
   return {};
 }
 
@@ -174,20 +185,28 @@ std::shared_ptr<const WireRanges> CircomProgram::ranges() const {
   return steps ? steps->ranges : nullptr;
 }
 
-base::Bytes CircomProgram::export_steps(std::uint64_t memory_bytes, Timing timing,
+base::Bytes CircomProgram::export_steps(std::uint64_t memory_bytes,
                                         const std::stop_token& stop) const {
-  // These caches need the ranges, which steps from another cache lack.
-  const bool is_foreign = code().unrolled().trust == circom::witness::Program::Trust::foreign;
-  if (timing != Timing::fastest && (is_foreign || mode() == Mode::interpreted) &&
-      !unroll_anew(memory_bytes, stop).ok()) {
-    return {};
-  }
-  if (!inputs_are_wires() || !unroll(memory_bytes, stop).ok()) return {};
+  if (!unroll(memory_bytes, stop).ok() || !inputs_are_wires()) return {};
   const auto steps = code().unrolled().steps;
-  if (!steps || 4 * steps->memory_bytes() > memory_bytes) return {};
+  if (!steps || !steps->log_texts.empty() || 4 * steps->memory_bytes() > memory_bytes) return {};
+  return export_own_steps();
+}
+
+base::Bytes CircomProgram::export_own_steps() const {
+  const auto [steps, trust] = code().unrolled();
+  if (!steps || trust == circom::witness::Program::Trust::foreign) return {};
   base::ArrayWriter arrays;
-  circom::witness::write_steps(*steps, arrays, timing);
+  circom::witness::write_steps(*steps, arrays);
   return std::move(arrays).to_bytes();
+}
+
+bool CircomProgram::import_own_steps(base::ByteView steps) const {
+  base::ArrayReader arrays(steps);
+  auto read = circom::witness::read_steps(arrays);
+  if (!read || !arrays.is_complete() || read->witness_size != wire_count()) return false;
+  code().use(std::move(read));
+  return true;
 }
 
 bool CircomProgram::import_steps(base::ByteView steps) const {
@@ -195,6 +214,7 @@ bool CircomProgram::import_steps(base::ByteView steps) const {
   base::ArrayReader arrays(steps);
   auto read = circom::witness::read_steps(arrays);
   if (!read || !arrays.is_complete() || read->witness_size != wire_count()) return false;
+  if (!read->log_texts.empty()) return false;  // Forged steps could log any private value.
   // A place stores an input, a constant or a result of the steps. Refuse more than they can fill.
   const std::uint64_t max_places = read->memory_bytes() + code().input_count();
   if (std::max(read->small_places, read->wide_places) > max_places) return false;

@@ -22,7 +22,7 @@ class CircomProgram final : public WitnessProgram {
   }
 
   [[nodiscard]] const circom::witness::Program& code() const;
-  // Unrolls the program on this thread, unless it has steps or has had wrong ones. Fails like
+  // Unrolls the program on this thread, unless it has its own steps or has had wrong ones. Fails like
   // circom::witness::Program::unroll(), and with too_large if that needs more than `memory_bytes`.
   base::Status unroll(std::uint64_t memory_bytes, const std::stop_token& stop) const;
 
@@ -42,15 +42,18 @@ class CircomProgram final : public WitnessProgram {
   base::Status make_uniform(const std::stop_token& stop) const override;
   [[nodiscard]] std::shared_ptr<const WireRanges> ranges() const override;
   [[nodiscard]] bool inputs_are_wires() const override { return code().image().inputs_are_wires; }
-  [[nodiscard]] base::Bytes export_steps(std::uint64_t memory_bytes, Timing timing,
+  [[nodiscard]] base::Bytes export_steps(std::uint64_t memory_bytes,
                                          const std::stop_token& stop) const override;
   bool import_steps(base::ByteView steps) const override;
+  [[nodiscard]] base::Bytes export_own_steps() const override;
+  bool import_own_steps(base::ByteView steps) const override;
 
  private:
   struct State;
   explicit CircomProgram(std::shared_ptr<State> state) : state_(std::move(state)) {}
-  base::Status unroll_anew(std::uint64_t memory_bytes, const std::stop_token& stop) const;
-  base::Status unroll_for_uniform_time(bool accepts_foreign, const std::stop_token& stop) const;
+  base::Status unroll_anew(const circom::witness::UnrollLimits& limits) const;
+  base::Status unroll_for_uniform_time(bool accepts_foreign, std::chrono::milliseconds witness_time,
+                                       const std::stop_token& stop) const;
   void unroll_later(const circom::Inputs& inputs) const;
 
   std::shared_ptr<State> state_;

@@ -6,6 +6,7 @@
 
 #include "prover/circom/formats/test_files.h"
 #include "prover/circom/witness/inputs/test_module.h"
+#include "prover/circom/witness/unrolled/stored_steps.h"
 #include "prover/engine/this_curve.h"
 
 namespace zkp::prover::engine {
@@ -54,12 +55,39 @@ TEST_F(EngineProgram, StillLogsWhenItIsUnrolled) {
   EXPECT_NE(program.code().unrolled().steps, nullptr);
 }
 
+TEST_F(EngineProgram, LogsFromItsUniformStepsAndKeepsThemOutOfCaches) {
+  const CircomProgram program =
+      CircomProgram::read(this_curve(), circom::witness::test_file("weigh.wasm"), {}).value();
+  std::vector<std::string> lines;
+  const auto inputs = circom::witness::read_inputs_json(R"({"a": [1, 2, 3, 4, 5, 6], "b": 9})");
+  const auto log = [&](std::string_view line) { lines.emplace_back(line); };
+  ASSERT_TRUE(program.calculate(*inputs, {.log = log, .is_uniform = true}).ok());
+  EXPECT_EQ(lines, std::vector<std::string>{"b is 9"});
+  EXPECT_EQ(program.code().unrolled().trust, Trust::untested) << "the interpreter has run";
+
+  EXPECT_TRUE(program.export_steps(1 << 30, {}).empty());
+  base::ArrayWriter arrays;
+  circom::witness::write_steps(*program.code().unrolled().steps, arrays);
+  EXPECT_FALSE(program.import_steps(std::move(arrays).to_bytes()));
+}
+
+TEST_F(EngineProgram, AnEndlessUnrollingEndsWithTheTimeOfTheWitness) {
+  using circom::witness::TestModule;
+  TestModule module;
+  module.function("init").code = {TestModule::kLoop, TestModule::kNoResult, TestModule::kBranch, 0,
+                                  TestModule::kEnd};
+  const CircomProgram program = CircomProgram::read(this_curve(), module.assemble(), {}).value();
+  const auto witness =
+      program.calculate({}, {.limits = {.time = std::chrono::milliseconds(1)}, .is_uniform = true});
+  EXPECT_EQ(witness.error().message, "the circuit's program was not unrolled within 10 ms");
+}
+
 TEST_F(EngineProgram, WarnsOnceAUniformWitnessCouldNotUseTheStepsOfACache) {
   const base::Bytes wasm = circom::test_file("product.wasm");
   const CircomProgram program =
       CircomProgram::read(this_curve(), wasm, {.max_unrolling_bytes = 1}).value();
-  ASSERT_TRUE(program.import_steps(
-      CircomProgram::read(this_curve(), wasm, {})->export_steps(1 << 30, Timing::uniform, {})));
+  ASSERT_TRUE(
+      program.import_steps(CircomProgram::read(this_curve(), wasm, {})->export_steps(1 << 30, {})));
   const auto inputs = circom::witness::read_inputs_json(R"({"x": 2, "y": 3})").value();
   EXPECT_TRUE(program.calculate(inputs, {.is_verified = true, .is_uniform = true}).ok());
   EXPECT_TRUE(program.make_uniform({}).ok());

@@ -62,7 +62,7 @@ class DispatchedProofs : public testing::Test {
   const base::Bytes r1cs_ = circom::test_file("product.r1cs");
   base::Bytes zkey_;
   std::unique_ptr<const systems::LoadedKey> key_;
-  Timing timing_ = Timing::standard;
+  Timing timing_ = Timing::fastest;
   double progress_ = 0;
 };
 
@@ -70,7 +70,7 @@ TEST_F(DispatchedProofs, AreThoseOfOneProcessInEachSystem) {
   for (const char* name : {"product.zkey", "product_plonk.zkey", "product_fflonk.zkey"}) {
     SCOPED_TRACE(name);
     load(name);
-    for (const Timing timing : {Timing::uniform, Timing::standard}) {
+    for (const Timing timing : {Timing::fastest, Timing::uniform}) {
       timing_ = timing;
       expect_same_proof();
     }

@@ -27,8 +27,7 @@ class GraphProgram final : public WitnessProgram {
   base::Result<circom::Witness> calculate(const circom::Inputs& inputs,
                                           const circom::CalculateOptions& options) const override {
     if (options.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
-    auto witness = graph_.calculate(inputs, options.is_uniform || options.prefers_uniform_steps,
-                                    options.kernels);
+    auto witness = graph_.calculate(inputs, options.is_uniform, options.kernels);
     if (witness.ok()) return witness;
     return witness.error().with(base::Reason::wrong_input, base::Subject::inputs);
   }
@@ -45,7 +44,7 @@ class GraphProgram final : public WitnessProgram {
 
   // Caches do not hold the steps of a graph.
   [[nodiscard]] bool inputs_are_wires() const override { return false; }
-  [[nodiscard]] base::Bytes export_steps(std::uint64_t /*memory_bytes*/, Timing /*timing*/,
+  [[nodiscard]] base::Bytes export_steps(std::uint64_t /*memory_bytes*/,
                                          const std::stop_token& /*stop*/) const override {
     return {};
   }

@@ -52,6 +52,25 @@ base::SharedBytes shared(base::Pages pages) {
   return {{kept->data(), kept->size_bytes()}, kept};
 }
 
+base::ArrayWriter first_arrays(base::Bytes program, Timing timing) {
+  base::ArrayWriter arrays;
+  arrays.add(std::move(program));
+  arrays.add(std::vector{timing});
+  return arrays;
+}
+
+Result<base::SharedBytes> cache_file(const circom::Digest& key, const circom::Digest& program,
+                                     base::ArrayWriter arrays) {
+  CacheHead head{kCacheMagic, kCacheVersion, {}, key, program};
+  ZKP_TRY(auto pages, base::Pages::reserve(sizeof head + arrays.size_bytes(), "a prepared key"));
+  const std::span<std::uint8_t> file(pages.data(), pages.size_bytes());
+  std::move(arrays).move_to(file.subspan(sizeof head));
+  base::store_le(file.data(), head);
+  head.checksum = circom::digest_of(file.subspan(kChecksumEnd));
+  base::store_le(file.data(), head);
+  return shared(std::move(pages));
+}
+
 // Calculates NewCache::needed_mib.
 std::uint32_t needed_mib(const Preparation& preparation, std::uint64_t for_program,
                          std::uint64_t for_constraints) {
@@ -64,36 +83,22 @@ std::uint32_t needed_mib(const Preparation& preparation, std::uint64_t for_progr
 Result<NewCache> make_cache(const systems::LoadedKey& key, const Preparation& preparation,
                             const Job& job) {
   const Timing timing = preparation.timing;
-  base::Bytes program =
-      preparation.program != nullptr
-          ? preparation.program->export_steps(preparation.memory_bytes, timing, job.stop)
-          : base::Bytes();
+  base::Bytes program = preparation.program != nullptr
+                            ? preparation.program->export_steps(preparation.memory_bytes, job.stop)
+                            : base::Bytes();
   const std::uint64_t bytes_for_program = 2 * program.size();
-  CacheHead head{.magic = kCacheMagic,
-                 .version = kCacheVersion,
-                 .checksum = {},
-                 .key = circom::digest_of(key.file()),
-                 .program = program.empty() ? circom::Digest{} : preparation.program->digest()};
-  base::ArrayWriter arrays;
-  arrays.add(std::move(program));
-  arrays.add(std::vector{timing});
+  const circom::Digest of_program =
+      program.empty() ? circom::Digest{} : preparation.program->digest();
+  base::ArrayWriter arrays = first_arrays(std::move(program), timing);
   const auto ranges = preparation.program != nullptr ? preparation.program->ranges() : nullptr;
-  // A program without ranges takes a time that depends on its inputs. Faster sums would make that
-  // stand out more, so the default timing gets no points.
-  const bool gets_points = timing != Timing::standard || preparation.program == nullptr || ranges;
-  const systems::KeyPreparation of_key{
-      preparation.constraints, preparation.references,
-      gets_points ? preparation.memory_bytes - bytes_for_program : 0, timing, ranges.get()};
+  const systems::KeyPreparation of_key{preparation.constraints, preparation.references,
+                                       preparation.memory_bytes - bytes_for_program, timing,
+                                       ranges.get()};
   ZKP_TRY(const double saved, key.prepare(of_key, job, arrays));
   if (job.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
 
-  ZKP_TRY(auto pages, base::Pages::reserve(sizeof head + arrays.size_bytes(), "a prepared key"));
-  const std::span<std::uint8_t> file(pages.data(), pages.size_bytes());
-  std::move(arrays).move_to(file.subspan(sizeof head));
-  base::store_le(file.data(), head);
-  head.checksum = circom::digest_of(file.subspan(kChecksumEnd));
-  base::store_le(file.data(), head);
-  return NewCache{shared(std::move(pages)), saved,
+  ZKP_TRY(auto file, cache_file(circom::digest_of(key.file()), of_program, std::move(arrays)));
+  return NewCache{std::move(file), saved,
                   needed_mib(preparation, bytes_for_program, of_key.bytes_for_constraints())};
 }
 
@@ -108,7 +113,7 @@ base::Status check_reference(const systems::LoadedKey& key, const circom::Witnes
 
 Result<NewCache> prepare(const systems::LoadedKey& key, const Preparation& preparation,
                          const Job& job) {
-  ZKP_CHECK(statement::check_references_allowed(preparation.timing, preparation.references.size()));
+  ZKP_CHECK(statement::timing_of_preparation(preparation.timing, preparation.references.size()));
   if (preparation.program != nullptr) ZKP_CHECK(check_one_circuit(key, *preparation.program));
   for (const circom::Witness& reference : preparation.references) {
     ZKP_CHECK(check_reference(key, reference));
@@ -118,6 +123,14 @@ Result<NewCache> prepare(const systems::LoadedKey& key, const Preparation& prepa
           math::parallel::run_on(job.threads, [&] { return make_cache(key, preparation, job); }));
   if (job.progress) job.progress(1, "");
   return cache;
+}
+
+std::optional<base::SharedBytes> cache_of_plan(const systems::LoadedKey& key,
+                                               const circom::Digest& digest) {
+  base::ArrayWriter arrays = first_arrays({}, Timing::uniform);
+  if (!key.write_plan(arrays)) return std::nullopt;
+  auto file = math::parallel::run_on(1, [&] { return cache_file(digest, {}, std::move(arrays)); });
+  return file.ok() ? std::optional(*std::move(file)) : std::nullopt;
 }
 
 Result<Cache> Cache::read(base::SharedBytes file, unsigned threads, circom::Evict evict) {
@@ -158,7 +171,11 @@ Result<std::optional<Cache>> Cache::read_beside(const std::string& key_path, uns
 
 Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads,
                                              circom::Evict evict) const {
-  if (digest_on(threads, zkey, evict) != head_of(file_.bytes).key) {
+  return part_of_key(digest_on(threads, zkey, evict));
+}
+
+Result<base::ArrayReader> Cache::part_of_key(const circom::Digest& digest) const {
+  if (digest != head_of(file_.bytes).key) {
     return Error{ErrorCode::data_loss, "it is of another key"};
   }
   base::ArrayReader arrays = arrays_after_program(file_.bytes);
@@ -169,9 +186,16 @@ Result<base::ArrayReader> Cache::part_of_key(ByteView zkey, unsigned threads,
 Timing Cache::timing() const {
   if (head_of(file_.bytes).version <= kLastVersionWithoutTiming) return Timing::fastest;
   const auto stored = arrays_after_program(file_.bytes).view<Timing>();
-  const bool is_known =
-      stored.size() == 1 && (stored[0] == Timing::standard || stored[0] == Timing::fastest);
-  return is_known ? stored[0] : Timing::uniform;
+  // Caches can also have the number 0, and are then made for uniform proofs too.
+  return std::ranges::equal(stored, std::array{Timing::fastest}) ? Timing::fastest
+                                                                 : Timing::uniform;
+}
+
+base::Status Cache::check_serves(Timing wanted) const {
+  if (plan_work(wanted, timing()).uses_cache) return {};
+  return Error{ErrorCode::failed_precondition,
+               R"(it serves only proofs that ask for the timing "fastest")",
+               base::Reason::unusable_cache, base::Subject::cache};
 }
 
 base::Status Cache::use_for(const systems::LoadedKey& key, unsigned threads) const {

@@ -24,9 +24,8 @@ struct Preparation {
   std::span<const circom::Witness> references = {};
   // The memory that prepare() may allocate. The cache takes at most half of this size.
   std::uint64_t memory_bytes = std::uint64_t{4} << 30;
-  // Only `fastest` allows references. A preparation that nobody has asked for must use `standard`.
-  // With `uniform`, all proofs of a key that is given the cache are uniform, whatever their jobs say.
-  Timing timing = Timing::standard;
+  // Only `fastest` allows references. Such a cache serves only the proofs that ask for `fastest`.
+  Timing timing = Timing::uniform;
 };
 
 // Checks that a witness can be a reference for this key, as prepare() does. It need not satisfy the
@@ -54,6 +53,11 @@ struct NewCache {
 base::Result<NewCache> prepare(const systems::LoadedKey& key, const Preparation& preparation,
                                const Job& job);
 
+// Returns a small uniform cache with LoadedKey::write_plan(), or nothing if that has nothing new.
+// `digest` is that of the key's file.
+std::optional<base::SharedBytes> cache_of_plan(const systems::LoadedKey& key,
+                                               const circom::Digest& digest);
+
 // A cache that matches its checksum.
 class Cache {
  public:
@@ -72,6 +76,8 @@ class Cache {
   [[nodiscard]] base::ByteView bytes() const { return file_.bytes; }
   [[nodiscard]] const base::SharedBytes& file() const { return file_; }
   [[nodiscard]] Timing timing() const;
+  // Fails with failed_precondition if proofs with this timing would leave the cache unused.
+  base::Status check_serves(Timing wanted) const;
   // Makes later proofs of `key` use this cache. If the cache is damaged or belongs to another key,
   // this fails with data_loss and leaves the key unchanged.
   base::Status use_for(const systems::LoadedKey& key, unsigned threads = 0) const;
@@ -84,6 +90,8 @@ class Cache {
   [[nodiscard]] base::Result<base::ArrayReader> part_of_key(base::ByteView zkey,
                                                             unsigned threads = 0,
                                                             circom::Evict evict = nullptr) const;
+  // Does the same for the key with this digest.
+  [[nodiscard]] base::Result<base::ArrayReader> part_of_key(const circom::Digest& digest) const;
 
  private:
   explicit Cache(base::SharedBytes file) : file_(std::move(file)) {}

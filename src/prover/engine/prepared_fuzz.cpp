@@ -1,5 +1,5 @@
 // Fuzzes the cache of a prepared key. Each group of three input bytes is a position and a new byte,
-// and the checksum is then corrected. The number of further bytes selects the timing.
+// and the checksum is then corrected. The number of further bytes selects the timings.
 // Every accepted cache must give a proof of the right signals.
 #include "base/os/file.h"
 #include "base/test_source_path.h"
@@ -27,8 +27,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       prover::circom::witness::read_inputs_json(R"({"x": 6, "y": 7})").value();
   static const auto kKey = load_key(kZkey.bytes()).value();
   base::SeededRandom random(1);
-  const prover::Job job{
-      .kernels = **prover::math::choose_kernels(), .random = random, .threads = 1};
+  prover::Job job{.kernels = **prover::math::choose_kernels(), .random = random, .threads = 1};
   const auto program = CircomProgram::read(this_curve(), kWasm.bytes(), {}).value();
   static const auto kExpected = full_prove(*kKey, program, kInputs, job).value();
   // The cache is kept small, so that many changes hit the program's steps.
@@ -38,9 +37,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         .file;
   };
   static const std::array kCaches = {cache_for(prover::Timing::fastest),
-                                     cache_for(prover::Timing::standard),
                                      cache_for(prover::Timing::uniform)};
-  const base::ByteView original = kCaches[size % kCaches.size()].bytes;
+  const base::ByteView original = kCaches[size % 3 == 0 ? 0 : 1].bytes;
+  if (size % 3 != 2) job.timing = prover::Timing::fastest;
 
   const auto file = std::make_shared<base::Bytes>(original.begin(), original.end());
   for (std::size_t i = 0; i + 3 <= size; i += 3) {

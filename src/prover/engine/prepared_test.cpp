@@ -74,7 +74,7 @@ class PreparedKeys : public testing::Test {
   }
 
   base::SeededRandom random_{1};
-  Job job_{.kernels = **math::choose_kernels(), .random = random_};
+  Job job_{.kernels = **math::choose_kernels(), .random = random_, .timing = Timing::fastest};
   const Bytes zkey_ = test_file("product.zkey"), r1cs_ = test_file("product.r1cs");
   std::unique_ptr<const systems::LoadedKey> key_ = load_key(zkey_).value();
   const std::string right_signals_ = prove_with(program()).value().public_signals_json;
@@ -92,16 +92,16 @@ TEST_F(PreparedKeys, ACacheHasTheKeysPointsAndTheUnrolledProgram) {
   EXPECT_EQ(key_->cache_state(), systems::CacheState::in_use);
   EXPECT_EQ(key_->memory_bytes(), memory + file.size());
   EXPECT_EQ(fresh.code().unrolled().trust, Trust::foreign);
-  EXPECT_FALSE(fresh.code().unrolled().steps->omits_logs);
+  EXPECT_EQ(*fresh.ranges(), *unrolled.ranges());
 }
 
 TEST_F(PreparedKeys, ACacheKeepsItsTiming) {
-  for (const Timing timing : {Timing::fastest, Timing::standard, Timing::uniform}) {
+  for (const Timing timing : {Timing::fastest, Timing::uniform}) {
     const Bytes file = cache_of({.constraints = r1cs_}, timing);
     EXPECT_EQ(file[kVersionAt], 3);
     EXPECT_EQ(read(file)->timing(), timing);
     ASSERT_TRUE(read(file)->use_for(*key_).ok());
-    EXPECT_EQ(key_->cache_timing(), timing);
+    job_.timing = timing;
     const CircomProgram fresh = program();
     expect_right_proof(fresh);
     EXPECT_EQ(key_->cache_state(), systems::CacheState::in_use);
@@ -148,6 +148,21 @@ TEST_F(PreparedKeys, ForgedPointsAreRefutedAndTheProofIsRight) {
   expect_right_proof(program());
   EXPECT_EQ(key_->cache_state(), systems::CacheState::refuted);
   EXPECT_LT(key_->memory_bytes(), zkey_.size() + file.size());
+}
+
+// A cache with wrong points shows whether a proof has used it.
+TEST_F(PreparedKeys, AFastestCacheServesOnlyThoseWhoAsk) {
+  for (const Timing of_cache : {Timing::fastest, Timing::uniform}) {
+    for (const bool asks : {false, true}) {
+      Bytes file = cache_of({.constraints = r1cs_}, of_cache);
+      std::rotate(file.end() - 4096, file.end() - 4096 + 64, file.end() - 512);
+      ASSERT_TRUE(read(with_right_checksum(file))->use_for(*key_).ok());
+      job_.timing = asks ? Timing::fastest : Job{job_.kernels, random_}.timing;
+      expect_right_proof(program());
+      EXPECT_EQ(key_->cache_state() == systems::CacheState::refuted,
+                asks || of_cache == Timing::uniform);
+    }
+  }
 }
 
 TEST_F(PreparedKeys, AForgedReferenceIsRefutedAndTheProofIsRight) {
@@ -247,7 +262,7 @@ TEST_F(PreparedKeys, AProcessChecksAKeyUnlessTheCacheBesideItIsItsOwn) {
     const std::string path = (folder.path() / "key.zkey").string();
     if (!cache.empty()) ZKP_ASSERT(base::write_file(cache_path_of(path), cache).ok());
     const base::MappedFile file = base::mapped_file(zkey);
-    CacheBesideKey beside(path, 1);
+    CacheBesideKey beside(path, job_.timing, 1);
     const auto key = beside.load_key(file.bytes(), {});
     if (!key.ok()) return key.error().message;
     EXPECT_TRUE(prove(**key, witness_of(R"({"x": 6, "y": 7})"), job_).ok());
@@ -263,6 +278,9 @@ TEST_F(PreparedKeys, AProcessChecksAKeyUnlessTheCacheBesideItIsItsOwn) {
   damaged[static_cast<std::size_t>(b1.data() - damaged.data())] ^= 1;
   EXPECT_THAT(why_unused(damaged, cache), testing::HasSubstr("B1[0] is not on its curve"));
   EXPECT_EQ(why_unused(damaged, claiming_key(cache, damaged)), "used");  // No proof reads B1.
+  job_.timing = Timing::uniform;
+  EXPECT_THAT(why_unused(zkey_, cache), testing::HasSubstr(R"(ask for the timing "fastest")"));
+  EXPECT_EQ(why_unused(zkey_, cache_of({}, Timing::uniform)), "used");
   cache.back() ^= 1;
   EXPECT_EQ(why_unused(zkey_, cache), "it is damaged or incomplete");
 }

@@ -19,8 +19,8 @@ Result<circom::Witness> calculate(const WitnessProgram& program, const circom::I
   options.limits.time = job.witness_time;
   options.stop = job.stop;
   options.kernels = &job.kernels;
-  options.is_uniform = job.timing == Timing::uniform;
-  if (!options.is_uniform) options.log = job.log;
+  options.is_uniform = plan_work(job.timing).is_uniform;
+  options.log = job.log;
   return program.calculate(inputs, options);
 }
 
@@ -28,42 +28,6 @@ Result<circom::Witness> calculate(const WitnessProgram& program, const circom::I
 std::string words_for_length(const systems::LoadedKey& key, std::size_t values) {
   return fmt::format("(Invalid witness length. Circuit: {}, witness: {})", key.wire_count(),
                      values);
-}
-
-Result<statement::JsonProof> calculate_and_prove(const AwaitKey& await_key,
-                                                 const WitnessProgram& program,
-                                                 const circom::Inputs& inputs, const Job& job,
-                                                 bool prefers_uniform_steps) {
-  const bool is_uniform = job.timing == Timing::uniform;
-  const bool may_use_steps = is_uniform || program.mode() == WitnessProgram::Mode::unrolled;
-  ZKP_TRY(const circom::Witness witness,
-          calculate(program, inputs, job,
-                    {.is_verified = true, .prefers_uniform_steps = prefers_uniform_steps}));
-  ZKP_TRY(const systems::LoadedKey* key, await_key());
-  ZKP_CHECK(check_one_circuit(*key, program));
-  Job with_ranges = job;
-  if (is_uniform) with_ranges.ranges = program.ranges();
-  auto proof = prove(*key, witness, with_ranges);
-  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied) return proof;
-  if (program.mode() == WitnessProgram::Mode::graph) {
-    return Error{ErrorCode::failed_precondition,
-                 "the inputs do not satisfy the circuit, or the graph is of another circuit than "
-                 "the key. A witness graph checks no assertions: the circuit's .wasm would name "
-                 "the one that fails",
-                 base::Reason::unsatisfied, base::Subject::inputs};
-  }
-  if (!may_use_steps) return proof;
-  // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and
-  // callers with other keys share the program.
-  const auto interpreted =
-      program.interpret(inputs, {.limits = {.time = job.witness_time}, .stop = job.stop});
-  if (!interpreted.ok()) {
-    if (interpreted.error().reason == base::Reason::unsatisfied) program.refute();
-    return interpreted.error();
-  }
-  if (std::ranges::equal(interpreted->reveal(), witness.reveal())) return proof;
-  program.refute();
-  return prove(*key, *interpreted, job.unwatched());
 }
 
 }  // namespace
@@ -123,18 +87,38 @@ Result<statement::JsonProof> full_prove(const systems::LoadedKey& key,
                                         const Job& job) {
   // The sizes are compared first, because a wrong program may allocate a huge witness.
   ZKP_CHECK(check_one_circuit(key, program));
-  Job with_timing = job;
-  if (key.cache_timing() == Timing::uniform) with_timing.timing = Timing::uniform;
-  // With faster sums, the same differences in the program's time would be a larger share of it.
-  const bool prefers_uniform_steps =
-      key.cache_timing() == Timing::standard && key.cache_state() == systems::CacheState::in_use;
-  return calculate_and_prove([&] { return Result<const systems::LoadedKey*>(&key); }, program,
-                             inputs, with_timing, prefers_uniform_steps);
+  return full_prove([&] { return Result<const systems::LoadedKey*>(&key); }, program, inputs, job);
 }
 
 Result<statement::JsonProof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
                                         const circom::Inputs& inputs, const Job& job) {
-  return calculate_and_prove(await_key, program, inputs, job, false);
+  ZKP_TRY(const circom::Witness witness, calculate(program, inputs, job, {.is_verified = true}));
+  const bool may_be_of_steps = program.mode() == WitnessProgram::Mode::unrolled;
+  ZKP_TRY(const systems::LoadedKey* key, await_key());
+  ZKP_CHECK(check_one_circuit(*key, program));
+  Job with_ranges = job;
+  if (auto ranges = program.ranges()) with_ranges.ranges = std::move(ranges);
+  auto proof = prove(*key, witness, with_ranges);
+  if (proof.ok() || proof.error().reason != base::Reason::unsatisfied) return proof;
+  if (program.mode() == WitnessProgram::Mode::graph) {
+    return Error{ErrorCode::failed_precondition,
+                 "the inputs do not satisfy the circuit, or the graph is of another circuit than "
+                 "the key. A witness graph checks no assertions: the circuit's .wasm would name "
+                 "the one that fails",
+                 base::Reason::unsatisfied, base::Subject::inputs};
+  }
+  if (!may_be_of_steps) return proof;
+  // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and
+  // callers with other keys share the program.
+  const auto interpreted =
+      program.interpret(inputs, {.limits = {.time = job.witness_time}, .stop = job.stop});
+  if (!interpreted.ok()) {
+    if (interpreted.error().reason == base::Reason::unsatisfied) program.refute();
+    return interpreted.error();
+  }
+  if (std::ranges::equal(interpreted->reveal(), witness.reveal())) return proof;
+  program.refute();
+  return prove(*key, *interpreted, job.unwatched());
 }
 
 Result<statement::JsonProof> for_caller_with_inputs(Result<statement::JsonProof> proof) {

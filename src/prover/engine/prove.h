@@ -42,8 +42,7 @@ base::Result<statement::JsonProof> prove(const systems::LoadedKey& key,
 base::Result<statement::JsonProof> full_prove(const systems::LoadedKey& key,
                                               const WitnessProgram& program,
                                               const circom::Inputs& inputs, const Job& job);
-// Does the same with a key that is still loading. It calls `await_key` once it has the witness,
-// so the job must have the timing of a uniform cache.
+// Does the same with a key that is still loading. It calls `await_key` once it has the witness.
 using AwaitKey = std::function<base::Result<const systems::LoadedKey*>()>;
 base::Result<statement::JsonProof> full_prove(const AwaitKey& await_key,
                                               const WitnessProgram& program,

@@ -63,20 +63,26 @@ class WitnessProgram {
   // other error is cancelled. Steps from a cache suffice until calculate_witness() needs others, so
   // ask again after that.
   virtual base::Status make_uniform(const std::stop_token& stop) const = 0;
-  // Returns the ranges that the wires have for all inputs, or null. They are known only if this
-  // process has unrolled the program.
+  // Returns the ranges that the wires have for all inputs, or null if the program is not unrolled.
   [[nodiscard]] virtual std::shared_ptr<const WireRanges> ranges() const = 0;
 
   // Returns whether each input is a wire. Only then may the steps come from a key's cache, because
   // forged steps could change an input that is not in the witness without anybody noticing.
   [[nodiscard]] virtual bool inputs_are_wires() const = 0;
   // Unrolls the program on this thread if necessary, and serializes the steps for a key's cache.
-  // The result is empty if that is not possible within `memory_bytes`, or if !inputs_are_wires().
-  [[nodiscard]] virtual base::Bytes export_steps(std::uint64_t memory_bytes, Timing timing,
+  // The result is empty if that is not possible within `memory_bytes`, if the program logs, or if
+  // !inputs_are_wires().
+  [[nodiscard]] virtual base::Bytes export_steps(std::uint64_t memory_bytes,
                                                  const std::stop_token& stop) const = 0;
   // Uses the result of export_steps() for witnesses whose proofs will be verified. The bytes need
   // not be trusted. Returns false if they cannot be used.
   virtual bool import_steps(base::ByteView steps) const = 0;
+
+  // These two are for a place that only this user can write. The first serializes the steps that this
+  // process has made, and returns nothing if there are none. The second trusts such bytes like its
+  // own work, and returns false if it cannot read them. REQUIRES: they are of the same program.
+  [[nodiscard]] virtual base::Bytes export_own_steps() const { return {}; }
+  virtual bool import_own_steps(base::ByteView /*steps*/) const { return false; }
 };
 
 }  // namespace zkp::prover::engine

@@ -35,7 +35,7 @@ struct KeyPreparation {
   std::optional<base::ByteView> constraints;
   std::span<const circom::Witness> references;
   std::uint64_t memory_bytes = 0;
-  Timing timing = Timing::fastest;
+  Timing timing = Timing::uniform;
   const WireRanges* ranges = nullptr;  // The ranges that the witness program shows, if any.
 
   // Returns the memory for reading the constraints and deriving data from them. With less than
@@ -81,9 +81,18 @@ class LoadedKey {
   // valid and zero-knowledge whatever it contains. Fails with data_loss if the part is malformed.
   virtual base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const = 0;
   [[nodiscard]] virtual CacheState cache_state() const = 0;
-  // Returns the timing of the last cache that the key was given, even if it has dropped that cache.
-  // A cache with Timing::standard leaves a uniform key uniform.
-  [[nodiscard]] virtual Timing cache_timing() const { return Timing::standard; }
+
+  // Writes the key's part of a small cache, which has what the latest uniform proof has derived from
+  // the key and the ranges. Returns false, and writes nothing, if there is nothing new to keep.
+  virtual bool write_plan(base::ArrayWriter& /*out*/) const { return false; }
+  // Returns whether a cache has given the key a range, known or not, for each wire.
+  [[nodiscard]] virtual bool has_ranges() const { return false; }
+  // Returns the ranges that follow from the constraints. Fails if those are not the key's, or if the
+  // proof system has no use for ranges.
+  virtual base::Result<WireRanges> ranges_of_constraints(base::ByteView /*r1cs*/,
+                                                         const Job& /*job*/) const {
+    return base::Error{base::ErrorCode::failed_precondition, "this proof system uses no ranges"};
+  }
 };
 
 // What a key says about its circuit.

@@ -36,7 +36,7 @@ struct BenchOptions : tools::Benchmarks::Options {
   std::string zkey, witness, request, wasm, input, save, cache;
   bool reduce_inputs = false;
   LeakFiles leak_files;
-  Timing timing = Timing::standard;
+  Timing timing = Timing::uniform;
   cli::AnswerFormat format;
   const prover::engine::Curve* curve = &prover::engine::default_curve();
 };
@@ -151,6 +151,7 @@ base::Result<cli::Json> bench_groth16(const BenchOptions& options, const prover:
     prover::math::parallel::limit_total_threads(
         std::max(static_cast<unsigned>(options.threads), cli::core_count()));
     ZKP_TRY(const auto key, engine::load_key(zkey, 0, statement::kGroth16));
+    if (cache) ZKP_CHECK(cache->check_serves(job.timing));
     if (cache) ZKP_CHECK(about(base::Subject::cache, cache->use_for(*key)));
     return benchmarks_of(engine::curve_of_file(zkey)).groth16(*key, witness, options, job);
   };
@@ -213,7 +214,7 @@ void declare_timing(CLI::App& command, BenchOptions& options) {
   command.add_option("inputs", files.inputs, "Inputs to compare (JSON)")->required();
   add_reduce_inputs_option(command, files.reduce_inputs);
   command.add_option("--cache", files.cache, "Use this cache instead of KEY.zkey.prepared");
-  cli::add_timing_option(command, options.timing, "uniform: do the same work for every witness");
+  cli::add_timing_option(command, options.timing);
 }
 
 }  // namespace
@@ -273,8 +274,7 @@ void add_bench_commands(CLI::App& app, cli::Chosen& chosen) {
             .add_option("--save", options.save,
                         "Keep the new key and its witness as NAME.zkey and NAME.wtns")
             ->excludes(zkey);
-        cli::add_timing_option(command, options.timing,
-                               "uniform: do the same work for every witness");
+        cli::add_timing_option(command, options.timing);
         command.add_option("--at-once", options.at_once, "Make several proofs at the same time")
             ->check(CLI::Range(1, 64));
         command.add_flag("--scaling", options.scaling,

@@ -111,16 +111,12 @@ base::Result<cli::Json> measure_time_leaks(const LeakFiles& files, int runs,
       !files.cache.empty() || std::filesystem::exists(cache_path, missing)) {
     ZKP_TRY(auto file, engine::Cache::map_file(cache_path));
     ZKP_TRY_FILE(const auto cache, cache_path, engine::Cache::read(std::move(file)));
+    ZKP_CHECK(about_file(cache_path, cache.check_serves(job.timing)));
     ZKP_CHECK(about_file(cache_path, cache.use_for(*key)));
     cache.use_for(*program);
   }
   // With any timing, a process that makes many proofs unrolls its program.
-  const Timing timing = job.timing == Timing::uniform ? job.timing : key->cache_timing();
-  if (timing == Timing::uniform) {
-    ZKP_CHECK(make_uniform_or_warn(*program, files.wasm, job.stop));
-  } else if (program->mode() == engine::WitnessProgram::Mode::interpreted) {
-    (void)program->make_uniform(job.stop);
-  }
+  ZKP_CHECK(make_uniform_or_warn(*program, wasm.bytes(), files.wasm, Timing::uniform, job.stop));
   const double load_seconds = seconds_since(start);
   const auto time_of = [&](std::size_t i) -> base::Result<double> {
     const auto begin = std::chrono::steady_clock::now();
@@ -142,7 +138,7 @@ base::Result<cli::Json> measure_time_leaks(const LeakFiles& files, int runs,
       std::swap(order[i], order[static_cast<std::size_t>(job.random.next_u64() % (i + 1))]);
     }
   }
-  cli::Json report = {{"timing", name_of(timing)},
+  cli::Json report = {{"timing", name_of(job.timing)},
                       {"load_seconds", load_seconds},
                       {"first_proof_seconds", first_seconds}};
   report.update(compare_times(std::move(times)));

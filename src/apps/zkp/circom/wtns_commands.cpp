@@ -29,7 +29,7 @@ void show_explanation(const tools::ExplanationTexts& explanation, std::FILE* str
 
 struct CalculateArguments {
   WitnessFiles files;
-  Timing timing = Timing::standard;
+  Timing timing = Timing::uniform;
   std::string witness = "witness.wtns";
 };
 
@@ -54,9 +54,8 @@ base::Status calculate(const CalculateArguments& arguments, const cli::Environme
           cli::OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
                                  {arguments.files.wasm, arguments.files.input}, environment.stop));
   ZKP_TRY(const auto read, read_witness_files(arguments.files));
-  if (arguments.timing == Timing::uniform) {
-    ZKP_CHECK(make_uniform_or_warn(*read.program, arguments.files.wasm, environment.stop));
-  }
+  ZKP_CHECK(make_uniform_or_warn(*read.program, read.wasm.bytes(), arguments.files.wasm,
+                                 arguments.timing, environment.stop));
   const auto witness = calculate_witness(read, arguments.files, environment, arguments.timing);
   if (!witness.ok()) return with_advice_to_debug(witness.error(), *read.program);
   if (read.program->mode() == prover::engine::WitnessProgram::Mode::graph) {
@@ -99,7 +98,7 @@ class Debugger {
   }
 
   base::Result<circom::Witness> calculate(const cli::Environment& environment) {
-    ZKP_TRY(auto witness, calculate_witness(read_, arguments_.files, environment));
+    ZKP_TRY(auto witness, calculate_witness(read_, arguments_.files, environment, Timing::fastest));
     if (system_) {
       if (const auto broken = system_->find_unsatisfied(witness); !broken.ok() || *broken) {
         base::Error error = broken.ok() ? system_->unsatisfied(**broken) : broken.error();
@@ -276,8 +275,7 @@ void add_wtns_commands(CLI::App& app, cli::Chosen& chosen) {
       "error",
       [](CLI::App& command, CalculateArguments& arguments) {
         declare_calculation(command, arguments);
-        cli::add_timing_option(command, arguments.timing,
-                               "uniform: do the same work for all inputs");
+        cli::add_timing_option(command, arguments.timing);
       },
       calculate);
   cli::add_command<DebugArguments>(

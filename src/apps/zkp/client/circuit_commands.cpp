@@ -31,7 +31,7 @@ struct CircuitOptions {
   std::string r1cs, wasm, zkey, sym, ptau, input;
   std::vector<std::string> references;
   bool remove_references = false;
-  Timing timing = Timing::standard;
+  Timing timing = Timing::uniform;
   const CLI::Option* timing_option = nullptr;  // The timing is sent only if the user has named one.
   bool allow_insecure_setup = false, restore_label = false, reduce_inputs = false;
   int timeout_s = 600;
@@ -96,7 +96,7 @@ base::Result<std::vector<UserFile>> open_references(const CircuitOptions& option
   std::vector<UserFile> references;
   if (options.references.empty()) return references;
   if (*options.timing_option)
-    ZKP_CHECK(statement::check_references_allowed(options.timing, options.references.size()));
+    ZKP_CHECK(statement::timing_of_preparation(options.timing, options.references.size()));
   if (options.references.size() > statement::kMaxReferences) {
     return base::Error{base::ErrorCode::invalid_argument,
                        fmt::format("--reference: want at most {} references, got {}",
@@ -141,13 +141,8 @@ base::Result<cli::Json> send_files(const cluster::client::ApiClient& api,
         {"reduce_inputs", options.reduce_inputs}}) {
     if (is_set) request.target += fmt::format("{}{}=true", std::exchange(separator, '&'), name);
   }
-  // A variable that was meant for another program must not weaken a circuit's timing, so only its
-  // value "uniform" counts.
-  ZKP_TRY(const Timing of_environment, cli::timing_of_environment(Timing::standard));
-  if (*options.timing_option || of_environment == Timing::uniform) {
-    request.parts.push_back({"timing", "text/plain",
-                             name_of(*options.timing_option ? options.timing : Timing::uniform)});
-  }
+  if (*options.timing_option)
+    request.parts.push_back({"timing", "text/plain", name_of(options.timing)});
   if (options.remove_references)
     request.parts.push_back({"remove_references", "text/plain", "true"});
   // The references come first, so that one above the limit is refused before the key is sent.
@@ -217,19 +212,17 @@ base::Result<bool> check_ceremony(const CircuitOptions& options, const Uploads& 
 }
 
 // Says what the times of the circuit's proofs reveal. A gateway runs no witness program, so that is
-// examined here. The answer decides, because a version can inherit the timing `uniform`.
+// examined here. The answer decides, because a version that exists keeps its timing.
 base::Status warn_of_timing(const CircuitOptions& options, const Uploads& uploads,
                             const cli::Json& answer, const cli::Environment& environment) {
-  if (options.timing == Timing::fastest || !options.references.empty()) {
-    cli::say_warning("zkp: ", statement::fastest_notice_for_network());
-  }
-  if (cli::text_at(answer, "timing") != name_of(Timing::uniform)) return {};
   for (const cli::Json& warning : cli::list_at(answer, "warnings")) {
     if (cli::text_at(warning, "pointer") == "/timing")
       cli::warn({options.name, cli::text_at(warning, "detail")});
   }
+  ZKP_TRY(const Timing timing, statement::timing_named(cli::text_at(answer, "timing")));
   ZKP_TRY_FILE(const auto program, options.wasm, read_program(uploads.at("wasm")));
-  return make_uniform_or_warn(*program, options.wasm, environment.stop);
+  return make_uniform_or_warn(*program, uploads.at("wasm").bytes(), options.wasm, timing,
+                              environment.stop);
 }
 
 // Uploads the files. With an example input, also waits for the trial proof.
@@ -346,11 +339,11 @@ void declare_add(CLI::App& command, CircuitOptions& options) {
       .add_flag("--remove-references", options.remove_references,
                 "Remove the references of the version that has these files")
       ->excludes(reference);
+  // ZKP_TIMING may be meant for another program, and must not weaken a circuit for all its users.
   options.timing_option =
       cli::add_timing_option(command, options.timing,
-                             "What the time of a proof may reveal: default, fastest (the most; "
-                             "implied by --reference) or "
-                             "uniform (the same work for all inputs; later versions keep it)")
+                             "uniform (default), or fastest, with which the time of a proof can "
+                             "reveal private inputs. --reference implies fastest")
           ->envname("");
   command
       .add_flag("--allow-insecure-setup", options.allow_insecure_setup,

@@ -79,7 +79,8 @@ struct BatchOptions {
   std::string file, idempotency_key;
   std::vector<std::string> labels;
   bool wait = false, reduce_inputs = false;
-  statement::Timing timing = statement::Timing::standard;
+  statement::Timing timing = statement::Timing::uniform;
+  const CLI::Option* timing_option = nullptr;
   cli::AnswerFormat format;
 };
 
@@ -94,9 +95,8 @@ void declare_batch(CLI::App& command, BatchOptions& options) {
       "With the same key and file, only the tasks that were refused are submitted again");
   cluster::client::declare_labels(command, options.labels,
                                   "A label for each task that has none with this key");
-  cli::add_timing_option(
-      command, options.timing,
-      "uniform: refuse the tasks of circuits with another timing. Other values demand nothing");
+  options.timing_option = cli::add_timing_option(
+      command, options.timing, "uniform: refuse the tasks of circuits with the timing fastest");
   add_reduce_inputs_option(command, options.reduce_inputs);
   command.add_flag("--wait", options.wait,
                    "Wait until all tasks have ended, and fail unless all are completed");
@@ -158,7 +158,7 @@ base::Status submit_batch(const BatchOptions& options, const cli::Environment& e
   ZKP_TRY(const cluster::client::ApiClient api, cluster::client::ApiClient::open(options.api));
   ZKP_TRY(const cluster::client::Labels labels, cluster::client::parse_labels(options.labels));
   ZKP_TRY(const UserFile file, UserFile::open(options.file, Kind::json));
-  const bool is_uniform = options.timing == statement::Timing::uniform;
+  const bool is_uniform = cli::demands_uniform(*options.timing_option);
   auto body = cluster::client::write_batch_request(file.text(),
                                                    {labels, is_uniform, options.reduce_inputs});
   if (!body.ok()) return about_file(options.file, body.error());

@@ -22,7 +22,8 @@ struct SubmitOptions {
   std::vector<std::string> public_inputs, labels;
   std::optional<int> priority, deadline_s, max_attempts;
   bool wait = false, reduce_inputs = false;
-  Timing timing = Timing::standard;
+  Timing timing = Timing::uniform;
+  const CLI::Option* timing_option = nullptr;
   ResultOptions result;
 };
 
@@ -35,7 +36,7 @@ base::Result<std::string> request_body(const SubmitOptions& options,
                                        .deadline_s = options.deadline_s,
                                        .max_attempts = options.max_attempts};
   ZKP_TRY(request.labels, cluster::client::parse_labels(options.labels));
-  request.needs_uniform_timing = options.timing == Timing::uniform;
+  request.needs_uniform_timing = cli::demands_uniform(*options.timing_option);
   request.reduces_inputs = options.reduce_inputs;
   request.is_registered = [&]() -> base::Result<bool> {
     const auto circuit =
@@ -68,10 +69,11 @@ base::Status submit_privately(const SubmitOptions& options, const cli::Environme
                            .input = options.inputs_file,
                            .reduce_inputs = options.reduce_inputs};
   ZKP_TRY(auto read, read_witness_files(files));
-  if (options.timing == Timing::uniform)
-    ZKP_CHECK(make_uniform_or_warn(*read.program, files.wasm, environment.stop));
+  ZKP_CHECK(make_uniform_or_warn(*read.program, read.wasm.bytes(), files.wasm, options.timing,
+                                 environment.stop));
   ZKP_TRY(const auto witness, calculate_witness(read, files, environment, options.timing));
-  read = {};
+  read.program = {};
+  read.inputs.clear();
   ZKP_TRY(const cluster::client::PrivateProof proved,
           cluster::client::prove_privately(operators, witness,
                                            {.random = environment.random,
@@ -184,9 +186,10 @@ void declare_submit(CLI::App& command, SubmitOptions& options) {
                      "Attempts until the task fails, 1 to 10 (default 3)");
   command.add_option("--idempotency-key", options.idempotency_key,
                      "A repeated request with the same key and inputs returns the same task");
-  cli::add_timing_option(command, options.timing,
-                         "uniform: refuse a circuit with another timing, or with --private, "
-                         "calculate the witness uniformly");
+  options.timing_option = cli::add_timing_option(
+      command, options.timing,
+      "uniform: refuse a circuit with the timing fastest. With --private, this is "
+      "the timing of the witness (default: uniform)");
   add_reduce_inputs_option(command, options.reduce_inputs);
   command.add_flag("--wait", options.wait, "Wait for the result, and print it");
   declare_result(command, options.result);

@@ -11,7 +11,7 @@
 #include "apps/zkp/shared/timing.h"
 #include "apps/zkp/shared/witness_files.h"
 #include "base/os/proof_memory.h"
-#include "prover/engine/cache_beside_key.h"
+#include "prover/engine/one_shot/one_shot_key.h"
 #include "statement/canonical_signals.h"
 
 namespace zkp::apps {
@@ -30,8 +30,10 @@ void warn_if_unused(const engine::CacheBesideKey& cache, const prover::systems::
                    base::Reason::unusable_cache);
 }
 
-void warn_if_refuted(const engine::CacheBesideKey& cache, const prover::systems::LoadedKey& key) {
-  if (key.cache_state() == prover::systems::CacheState::refuted) warn_if_unused(cache, key);
+void finish_with(const engine::OneShotKey& one_shot, const prover::systems::LoadedKey& key) {
+  one_shot.keep_plan(key);
+  if (one_shot.beside().has_cache() && key.cache_state() == prover::systems::CacheState::refuted)
+    warn_if_unused(one_shot.beside(), key);
 }
 
 // The files of a proof, except for the witness.
@@ -39,7 +41,7 @@ struct ProofArguments {
   std::string system;
   std::string zkey, proof = "proof.json", public_signals = "public.json";
   unsigned threads = 0;
-  Timing timing = Timing::standard;
+  Timing timing = Timing::uniform;
 
   [[nodiscard]] std::vector<cli::Output> outputs() const {
     return {{proof, Kind::json}, {public_signals, Kind::json}};
@@ -50,13 +52,13 @@ struct ProofArguments {
 // read or calculated from, which errors name.
 base::Status save_proof(
     const ProofArguments& arguments, const std::string& origin, cli::OutputFiles& out,
-    const engine::CacheBesideKey& cache, const cli::Environment& environment,
+    const cli::Environment& environment,
     const std::function<base::Result<statement::JsonProof>(const prover::Job&)>& prove) {
   // The progress line appears only after the witness, as the circuit's log() would overwrite it.
   std::optional<cli::ProgressLine> progress;
   prover::Job job = logging_job(environment);
   job.threads = arguments.threads;
-  job.timing = cache.timing_for(arguments.timing);
+  job.timing = arguments.timing;
   job.on_stage = [&](prover::Stage stage) {
     if (stage == prover::Stage::proof) progress.emplace("prove").show(0, "");
   };
@@ -66,7 +68,7 @@ base::Status save_proof(
   if (proof.ok()) {
     ZKP_CHECK(
         out.save({base::as_bytes(proof->proof_json), base::as_bytes(proof->public_signals_json)}));
-    if (job.timing == Timing::uniform) cli::report("timing", std::string(name_of(job.timing)));
+    cli::report("timing", std::string(name_of(job.timing)));
     if (arguments.system == "fflonk") {
       cli::say_as_snarkjs(out.messages(), {"FFLONK PROVER STARTED", "FFLONK PROVER FINISHED"});
     }
@@ -97,13 +99,15 @@ base::Status prove(const ProveArguments& arguments, const cli::Environment& envi
                engine::system_of_key(zkey.bytes()).public_count(zkey.bytes()));
   ZKP_TRY(const auto witness, read_witness_file(engine::curve_of_file(zkey.bytes()), wtns,
                                                 arguments.witness, public_count));
-  engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
-  ZKP_TRY_FILE(const auto key, arguments.zkey, cache.load_key(zkey.bytes(), arguments.system));
+  engine::OneShotKey one_shot(arguments.zkey, arguments.timing, arguments.threads);
+  ZKP_TRY_FILE(const auto key, arguments.zkey, one_shot.load(zkey.bytes(), arguments.system));
   flaws.warn_if_unsafe();
-  warn_if_unused(cache, *key);
-  ZKP_CHECK(save_proof(arguments, arguments.witness, out, cache, environment,
-                       [&](const prover::Job& job) { return engine::prove(*key, witness, job); }));
-  warn_if_refuted(cache, *key);
+  warn_if_unused(one_shot.beside(), *key);
+  ZKP_CHECK(save_proof(arguments, arguments.witness, out, environment, [&](prover::Job job) {
+    job.ranges = one_shot.find_ranges(*key, job);
+    return engine::prove(*key, witness, job);
+  }));
+  finish_with(one_shot, *key);
   return {};
 }
 
@@ -119,23 +123,24 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
                                  environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   FlawSearch flaws(arguments.zkey, zkey.bytes());
-  engine::CacheBesideKey cache(arguments.zkey, arguments.threads);
+  engine::OneShotKey one_shot(arguments.zkey, arguments.timing, arguments.threads);
   // The key is checked while this thread calculates the witness.
-  const auto load = [&] { return cache.load_key(zkey.bytes(), arguments.system); };
+  const auto load = [&] { return one_shot.load(zkey.bytes(), arguments.system); };
   const auto key = std::async(std::launch::async, load).share();
   ZKP_TRY(const auto read, read_witness_files(arguments.files));
-  cache.use_for(*read.program);
-  if (cache.timing_for(arguments.timing) == Timing::uniform) {
-    ZKP_CHECK(make_uniform_or_warn(*read.program, arguments.files.wasm, environment.stop));
-  }
+  one_shot.beside().use_for(*read.program);
+  ZKP_CHECK(make_uniform_or_warn(*read.program, read.wasm.bytes(), arguments.files.wasm,
+                                 arguments.timing, environment.stop));
   const auto await_key = [&]() -> base::Result<const prover::systems::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
     flaws.warn_if_unsafe();
-    warn_if_unused(cache, **key.get());
+    warn_if_unused(one_shot.beside(), **key.get());
     return key.get()->get();
   };
-  ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, cache, environment,
-                       [&](const prover::Job& job) -> base::Result<statement::JsonProof> {
+  ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, environment,
+                       [&](prover::Job job) -> base::Result<statement::JsonProof> {
+                         if (!read.program->ranges() && key.get().ok())
+                           job.ranges = one_shot.find_ranges(**key.get(), job);
                          auto proof = engine::for_caller_with_inputs(
                              engine::full_prove(await_key, *read.program, read.inputs, job));
                          if (proof.ok()) return proof;
@@ -143,7 +148,7 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
                            return with_advice_to_debug(proof.error(), *read.program);
                          return arguments.files.add_culprit(proof.error());
                        }));
-  warn_if_refuted(cache, **key.get());
+  finish_with(one_shot, **key.get());
   return {};
 }
 
@@ -153,10 +158,7 @@ void declare_proof(CLI::App& command, ProofArguments& arguments) {
                          "Public signals to write (JSON)");
   command.add_option("--threads", arguments.threads, "Threads (default: all cores)")
       ->check(CLI::Range(1, 1024));
-  cli::add_timing_option(
-      command, arguments.timing,
-      "uniform: do the same work for every witness. With default or fastest, the "
-      "key's cache decides");
+  cli::add_timing_option(command, arguments.timing);
 }
 
 // Prints the verdict of `verify` for the proof system with this name. A refusal is printed only if

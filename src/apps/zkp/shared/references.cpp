@@ -39,8 +39,9 @@ base::Result<Witness> ReferenceReader::calculate(const UserFile& inputs,
         fmt::format("{}: add --wasm, which calculates the witness of these inputs", path)}
         .with(base::Reason::wrong_arguments, base::Subject::wasm);
   }
-  ZKP_TRY_FILE(Witness witness, path,
-               prover::engine::calculate_witness(*program_, values, logging_job(environment_)));
+  prover::Job job = logging_job(environment_);
+  job.timing = prover::Timing::fastest;  // References are public.
+  ZKP_TRY_FILE(Witness witness, path, prover::engine::calculate_witness(*program_, values, job));
   const auto fault = find_fault(witness);
   if (!fault) return witness;
   return base::Error{base::ErrorCode::conflict,

@@ -6,11 +6,16 @@
 // What the commands with the option --timing share.
 namespace zkp::apps {
 
+using statement::plan_work;
 using statement::Timing;
 
-// Unrolls the program for Timing::uniform, and warns if its time can still reveal its inputs. The
-// only error is `cancelled`.
+// Takes the result of WitnessProgram::make_uniform(), and turns any error but `cancelled` into a warning.
+base::Status warn_unless_uniform(base::Status made, const std::string& path);
+
+// Unrolls the program of `wasm`, or finds it in the user's cache, if the timing needs that, and warns if its time can still reveal its inputs. The
+// only error is `cancelled`. REQUIRES: `wasm` is mapped, as a UserFile of that kind is.
 base::Status make_uniform_or_warn(const prover::engine::WitnessProgram& program,
-                                  const std::string& path, const std::stop_token& stop);
+                                  base::ByteView wasm, const std::string& path, Timing timing,
+                                  const std::stop_token& stop);
 
 }  // namespace zkp::apps

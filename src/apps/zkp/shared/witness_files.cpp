@@ -40,12 +40,6 @@ base::Status refuse_missing_inputs(const prover::engine::WitnessProgram& program
   return files.add_culprit(std::move(error));
 }
 
-base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> open_program(
-    const std::string& path) {
-  ZKP_TRY(const auto wasm, UserFile::open(path, Kind::wasm));
-  return about_file(path, read_program(wasm));
-}
-
 }  // namespace
 
 base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
@@ -90,13 +84,14 @@ base::Result<prover::circom::Inputs> read_input_file(const prover::engine::Curve
 base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files, const UserFile* sym) {
   ZKP_TRY(const auto input, UserFile::open_json(files.input, base::Subject::inputs));
   // The inputs are read for the program's curve, but their errors come before the program's.
-  auto program = open_program(files.wasm);
+  auto wasm = UserFile::open(files.wasm, Kind::wasm);
+  auto program = wasm.ok() ? about_file(files.wasm, read_program(*wasm)) : wasm.error();
   const prover::engine::Curve& curve =
       program.ok() ? (*program)->curve() : prover::engine::default_curve();
   ZKP_TRY(auto inputs, read_input_file(curve, input, files.input, files.reduce_inputs));
   if (!program.ok()) return program.error();
   ZKP_CHECK(refuse_missing_inputs(**program, inputs, files, sym));
-  return ProgramAndInputs{*std::move(program), std::move(inputs)};
+  return ProgramAndInputs{*std::move(wasm), *std::move(program), std::move(inputs)};
 }
 
 prover::Job logging_job(const cli::Environment& environment) {

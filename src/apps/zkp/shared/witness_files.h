@@ -33,6 +33,7 @@ base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program
     const UserFile& wasm);
 
 struct ProgramAndInputs {
+  UserFile wasm;
   std::unique_ptr<const prover::engine::WitnessProgram> program;
   prover::circom::Inputs inputs;
 };
@@ -47,8 +48,9 @@ base::Error with_advice_to_debug(base::Error error, const prover::engine::Witnes
 // Returns a job with which the circuit's log() goes to standard error.
 prover::Job logging_job(const cli::Environment& environment);
 
-base::Result<prover::circom::Witness> calculate_witness(
-    const ProgramAndInputs& read, const WitnessFiles& files, const cli::Environment& environment,
-    prover::Timing timing = prover::Timing::standard);
+base::Result<prover::circom::Witness> calculate_witness(const ProgramAndInputs& read,
+                                                        const WitnessFiles& files,
+                                                        const cli::Environment& environment,
+                                                        prover::Timing timing);
 
 }  // namespace zkp::apps

@@ -20,7 +20,7 @@ struct PrepareArguments {
   unsigned threads = 0;
   bool reduce_inputs = false;
   std::uint64_t memory_mb = 0;
-  Timing timing = Timing::fastest;
+  Timing timing = Timing::uniform;
   const CLI::Option* timing_option = nullptr;
 
   [[nodiscard]] std::uint64_t memory_bytes() const {
@@ -87,29 +87,13 @@ base::Result<std::string> output_path(const PrepareArguments& arguments) {
                      "the key is not a regular file, so say with --output where its cache goes"};
 }
 
-bool is_uniform_cache(const std::string& path) {
-  if (std::error_code missing; !std::filesystem::is_regular_file(path, missing)) return false;
-  auto file = prover::engine::Cache::map_file(path);
-  if (!file.ok()) return false;
-  const auto cache = prover::engine::Cache::read(*std::move(file));
-  return cache.ok() && cache->timing() == Timing::uniform;
-}
-
-// Only the option can weaken a uniform cache, since the variable may be meant for another program.
-base::Result<Timing> choose_timing(const PrepareArguments& arguments, const std::string& path) {
-  if (*arguments.timing_option) return arguments.timing;
-  ZKP_TRY(const Timing timing, cli::timing_of_environment(Timing::fastest));
-  if (timing == Timing::uniform || !is_uniform_cache(path)) return timing;
-  cli::say_as_zkp(stderr,
-                  {path + " has the timing uniform, and keeps it unless you pass --timing"});
-  return Timing::uniform;
-}
-
 base::Status prepare_key(PrepareArguments arguments, const cli::Environment& environment) {
   namespace engine = prover::engine;
   ZKP_TRY(const std::string path, output_path(arguments));
-  ZKP_TRY(arguments.timing, choose_timing(arguments, path));
-  ZKP_CHECK(statement::check_references_allowed(arguments.timing, arguments.references.size()));
+  ZKP_TRY(arguments.timing,
+          statement::timing_of_preparation(
+              *arguments.timing_option ? std::optional(arguments.timing) : std::nullopt,
+              arguments.references.size()));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   std::vector<std::string> inputs = {arguments.zkey, arguments.r1cs, arguments.wasm};
   inputs.insert(inputs.end(), arguments.references.begin(), arguments.references.end());
@@ -129,8 +113,8 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
   }
   ZKP_TRY(const auto references, read_references(arguments, *key, preparation, environment));
   preparation.references = references;
-  if (program && arguments.timing == Timing::uniform) {
-    ZKP_CHECK(make_uniform_or_warn(*program, arguments.wasm, environment.stop));
+  if (program && plan_work(arguments.timing).is_uniform) {
+    ZKP_CHECK(warn_unless_uniform(program->make_uniform(environment.stop), arguments.wasm));
   }
   cli::ProgressLine progress("prepare");
   progress.show(0, "");
@@ -156,27 +140,26 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
   cli::report("size_bytes", cache->file.bytes.size());
   say_what_references_save(arguments, cache->saved_by_references, out.messages());
   cli::report("timing", std::string(name_of(arguments.timing)));
-  if (arguments.timing == Timing::fastest)
-    cli::say_as_zkp(out.messages(), {statement::kFastestTimingNotice});
+  if (!plan_work(arguments.timing).is_uniform) {
+    cli::say_as_zkp(out.messages(), {"Only proofs with --timing fastest use this cache",
+                                     statement::kFastestTimingNotice});
+  }
   if (cache->needed_mib != 0) {
     cli::say_warning("zkp: ", fmt::format("{} was not used: raise --memory-mb to {}",
                                           arguments.r1cs, cache->needed_mib));
   }
   constexpr std::size_t kEmptyCacheBytes = 1024;
-  if (cache->file.bytes.size() < kEmptyCacheBytes && arguments.timing != Timing::uniform) {
-    cli::say_warning(
-        "zkp: ",
-        fmt::format("nothing that fits into {} MiB makes this key's proofs faster{}",
-                    arguments.memory_bytes() >> 20,
-                    arguments.timing == Timing::fastest ? "" : " with the default timing"));
+  if (cache->file.bytes.size() < kEmptyCacheBytes) {
+    cli::say_warning("zkp: ",
+                     fmt::format("nothing that fits into {} MiB makes this key's proofs faster",
+                                 arguments.memory_bytes() >> 20));
   }
   if (program && program->mode() != engine::WitnessProgram::Mode::graph &&
       (program->mode() != engine::WitnessProgram::Mode::unrolled || !program->inputs_are_wires())) {
     cli::say_warning(
         "zkp: ",
         fmt::format(
-            "{} is not in the cache{}: {}", arguments.wasm,
-            arguments.timing == Timing::uniform ? "" : ", and remains interpreted",
+            "{} is not in the cache: {}", arguments.wasm,
             program->inputs_are_wires()
                 ? "it cannot be unrolled, at least within the memory limit"
                 : "not all of its inputs are in the witness, which a cache must not choose"));
@@ -200,13 +183,10 @@ void add_prepare_command(CLI::App& zkey, cli::Chosen& chosen) {
                         "proofs pay only for what differs. Can be repeated")
             ->allow_extra_args(false);
         add_reduce_inputs_option(command, arguments.reduce_inputs);
-        arguments.timing_option =
-            cli::add_timing_option(
-                command, arguments.timing,
-                "fastest: the time of a proof reveals much of its witness. default: no more than "
-                "without a cache. uniform: the same work for every witness. If not set, a uniform "
-                "cache stays uniform, and any other follows ZKP_TIMING or is fastest")
-                ->envname("");
+        arguments.timing_option = cli::add_timing_option(
+            command, arguments.timing,
+            "uniform (default), or fastest, for proofs whose time may reveal private inputs. "
+            "--reference implies fastest");
         command.add_option("-o,--output", arguments.out, "Write the cache to this file instead");
         command
             .add_option(

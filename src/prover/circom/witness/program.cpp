@@ -104,8 +104,8 @@ bool is_well_formed(const Witness& witness) {
 
 // Runs the steps. They take the values in the order of the inputs that were passed to unroll().
 std::optional<Witness> run_steps(const Steps& steps, const DeclaredInputs& declared,
-                                 std::span<const Uint256> arranged, bool is_uniform,
-                                 const math::Kernels* kernels) {
+                                 std::span<const Uint256> arranged, const CalculateOptions& options,
+                                 base::SecretVector<Uint256>& logged) {
   base::SecretVector<Uint256> values(arranged.size());
   std::span<Uint256> rest = values.reveal_mutable();
   for (const Signal& signal : steps.inputs) {
@@ -116,7 +116,7 @@ std::optional<Witness> run_steps(const Steps& steps, const DeclaredInputs& decla
     rest = rest.subspan(input->size);
   }
   if (!rest.empty()) return std::nullopt;
-  return run(steps, values.reveal(), is_uniform, kernels);
+  return run(steps, values.reveal(), options.is_uniform, options.kernels, &logged);
 }
 
 base::Result<Witness> run_machine(const Image& image, const Inputs& inputs,
@@ -201,21 +201,21 @@ base::Result<Witness> calculate(const Program& program, const Inputs& inputs,
   ZKP_TRY(const auto arranged, declared.arrange(inputs));
   const auto [steps, trust] = program.unrolled();
   const bool is_foreign = trust == Program::Trust::foreign;
-  if (!steps || (options.log && steps->omits_logs) || (is_foreign && !options.is_verified)) {
+  if (!steps || (is_foreign && !options.is_verified)) {
     return run_machine(program.image(), inputs, options);
   }
-  // Foreign steps know whether they guess only if their cache is for uniform sums.
-  const bool has_uniform_sums =
-      options.prefers_uniform_steps || (is_foreign && steps->guesses_paths.has_value());
-  const bool is_uniform =
-      options.is_uniform || (has_uniform_sums && !steps->guesses_paths.value_or(false));
-  auto fast = run_steps(*steps, declared, arranged.reveal(), is_uniform, options.kernels);
-  if (fast && trust == Program::Trust::confirmed) return *std::move(fast);
+  base::SecretVector<Uint256> logged;
+  auto fast = run_steps(*steps, declared, arranged.reveal(), options, logged);
+  const auto accept = [&] {
+    if (options.log) report_log(*steps, logged.reveal(), options.log);
+    return *std::move(fast);
+  };
+  if (fast && trust == Program::Trust::confirmed) return accept();
   // A uniform calculation cannot test the steps, because the interpreter's time shows the inputs.
   if (fast && (is_foreign || options.is_uniform)) {
     if (is_well_formed(*fast) && (!program.image().inputs_are_wires ||
                                   declared.matches_wires(fast->reveal(), arranged.reveal()))) {
-      return *std::move(fast);
+      return accept();
     }
     program.set_trust(steps, Program::Trust::refuted);
   }

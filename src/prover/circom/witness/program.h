@@ -33,8 +33,8 @@ class Program {
   // Estimates the memory that the loaded program and its steps take, without any calculation.
   [[nodiscard]] std::uint64_t memory_bytes() const;
 
-  // Compiles the program into steps. `inputs` lists all input signals. This blocks for 0.1 s
-  // (10,000 wires) to 10 s (700,000 wires, with 0.7 GB of memory), but other threads can calculate
+  // Compiles the program into steps. `inputs` lists all input signals. This takes about as
+  // long as three interpreted witnesses, and other threads can calculate
   // meanwhile. After an error (see unrolled/unroll.h), the program can still be interpreted.
   base::Status unroll(std::span<const Signal> inputs, const UnrollLimits& limits = {}) const;
 

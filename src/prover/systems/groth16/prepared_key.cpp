@@ -4,10 +4,11 @@
 
 // The arrays of a prepared key are, in this order:
 //   the head          quotient, max_long_products, the baseline's rows, and falls_back_to_coset
-//   the ranges        only if the head ends with a fifth number, a timing other than `fastest`
+//   the ranges        only if the head ends with a fifth number, which says that the timing is `uniform`
 //   linear_check
 //   the baseline     its values, and its constants. Without a baseline, both arrays are empty.
 //   the sums          a, b, c and without_baseline
+//   plan_constants    only if there are any
 // A sum begins with an array that has a TableShape for each ColumnGroup in it. Their numbers and points
 // follow. Version 1 of the cache has a head of two numbers, no baseline, and other sums.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
@@ -88,7 +89,7 @@ bool is_well_formed(const PreparedKey& prepared, const ProvingKeyHeader& key) {
   return is_well_formed(prepared.a, key.wire_count) && is_well_formed(prepared.b, key.wire_count) &&
          is_well_formed(prepared.c, has_products ? numbers.end : numbers.products) &&
          is_well_formed(prepared.without_baseline, numbers.products) &&
-         (prepared.timing == Timing::fastest || !prepared.baseline) &&
+         (!plan_work(prepared.timing).is_uniform || !prepared.baseline) &&
          (prepared.ranges.empty() || prepared.ranges.size() == key.wire_count) &&
          (prepared.linear_check.empty() || prepared.linear_check.size() == key.wire_count);
 }
@@ -113,7 +114,7 @@ void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
   std::vector head{static_cast<std::uint64_t>(prepared.quotient), prepared.max_long_products,
                    static_cast<std::uint64_t>(baseline.rows),
                    std::uint64_t{prepared.falls_back_to_coset}};
-  const bool has_timing = prepared.timing != Timing::fastest;
+  const bool has_timing = plan_work(prepared.timing).is_uniform;
   if (has_timing) head.push_back(static_cast<std::uint64_t>(prepared.timing));
   out.add(std::move(head));
   if (has_timing) out.add(std::move(prepared.ranges));
@@ -125,6 +126,7 @@ void write_prepared_key(NewPreparedKey prepared, base::ArrayWriter& out) {
   write_sum<G2Affine>(std::move(prepared.b), out);
   write_sum<G1Affine>(std::move(prepared.c), out);
   write_sum<G1Affine>(std::move(prepared.without_baseline), out);
+  if (prepared.plan_constants) out.add(std::vector{*prepared.plan_constants});
 }
 
 base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const ProvingKeyHeader& key) {
@@ -139,7 +141,7 @@ base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const Proving
   prepared.max_long_products = head[1];
   if (has_timing) {
     if (head[4] > static_cast<std::uint64_t>(Timing::uniform)) return malformed_preparation();
-    prepared.timing = static_cast<Timing>(head[4]);
+    prepared.timing = Timing::uniform;
     prepared.ranges = in.copy<ValueRange>();
   }
   prepared.linear_check = in.view<Fr>();
@@ -154,6 +156,12 @@ base::Result<PreparedKey> read_prepared_key(base::ArrayReader& in, const Proving
     ZKP_TRY(prepared.b, read_sum<G2Affine>(in));
     ZKP_TRY(prepared.c, read_sum<G1Affine>(in));
     ZKP_TRY(prepared.without_baseline, read_sum<G1Affine>(in));
+  }
+  if (!in.is_complete()) {
+    const auto constants = in.view<PlanConstants>();
+    const bool has_points = !prepared.a.empty() || !prepared.b.empty() || !prepared.c.empty();
+    if (constants.size() != 1 || has_points) return malformed_preparation();
+    prepared.plan_constants = constants[0];
   }
   if (!in.is_complete() || !is_well_formed(prepared, key)) return malformed_preparation();
   return prepared;

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "base/arrays.h"
-#include "prover/math/msm/table_msm.h"
+#include "prover/math/msm/uniform/uniform_msm.h"
 #include "prover/systems/groth16/keys.h"
 
 // A prepared key has precomputed points with which the sums of a proof take fewer additions. The
@@ -59,6 +59,12 @@ struct Baseline {
   } constants;
 };
 
+// The constants of the uniform MSMs over a key's own points.
+struct PlanConstants {
+  math::UniformMsm<math::G1Params>::Constants a, c, h;
+  math::UniformMsm<math::G2Params>::Constants b;
+};
+
 template <template <class> class List>
 struct BasicPreparedKey {
   // A sum without a ColumnGroup is missing, and is computed with the key's own points.
@@ -81,19 +87,11 @@ struct BasicPreparedKey {
   // If this is set, without_baseline replaces all of c, with Quotient::coset. It then also takes
   // the place of the key's own points.
   bool falls_back_to_coset = false;
-  // Only Timing::fastest has a baseline. The others have a range for each wire, or no ranges.
+  // Only Timing::fastest has a baseline. Timing::uniform has a range for each wire, or no ranges.
   Timing timing = Timing::fastest;
   WireRanges ranges;
-
-  [[nodiscard]] bool serves(Timing wanted) const {
-    return wanted != Timing::uniform || timing != Timing::fastest;
-  }
-  // Returns whether uniform_proof.h makes this key's proofs even if their jobs do not ask for that.
-  // Faster sums would otherwise increase the share of the time that depends on the witness.
-  [[nodiscard]] bool needs_uniform_work() const {
-    return timing == Timing::uniform ||
-           (timing == Timing::standard && !(a.empty() && b.empty() && c.empty()));
-  }
+  // These are for exactly those ranges. Only the result of LoadedKey::write_plan() has them.
+  std::optional<PlanConstants> plan_constants;
 };
 
 template <class T>

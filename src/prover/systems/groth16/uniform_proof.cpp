@@ -12,7 +12,7 @@ template <class Params>
 base::Result<UniformPlan::Sum<Params>> UniformPlan::plan_sum(
     const PreparedKey::Sum<math::AffinePoint<Params>>& tables,
     base::UnalignedSpan<math::AffinePoint<Params>> own_points, std::size_t first_number,
-    const Job& job) const {
+    const Job& job, const typename math::UniformMsm<Params>::Constants* known) const {
   Sum<Params> sum;
   const auto add_part = [&](const typename math::UniformMsm<Params>::Points& points,
                             std::span<const std::uint32_t> numbers) -> base::Status {
@@ -20,7 +20,7 @@ base::Result<UniformPlan::Sum<Params>> UniformPlan::plan_sum(
     const auto range_of = [&](std::size_t i) {
       return part.number_of(i) < ranges_.size() ? ranges_[part.number_of(i)] : ValueRange{};
     };
-    ZKP_TRY(part.msm, math::UniformMsm<Params>::plan(points, range_of, job));
+    ZKP_TRY(part.msm, math::UniformMsm<Params>::plan(points, range_of, job, known));
     return {};
   };
   if (tables.empty()) ZKP_CHECK(add_part(own_points, {}));
@@ -35,22 +35,43 @@ base::Result<UniformPlan> UniformPlan::make(const ProvingKeyView& key, const Pre
                                             WireRanges ranges, const Job& job) {
   ZKP_ASSERT(!prepared.baseline && ranges.size() <= key.wire_count);
   UniformPlan plan(prepared, std::move(ranges));
+  const PlanConstants* const known = plan.known_constants();
   std::array<base::Status, 4> results;
-  const auto fill = [&](auto& sum, const auto& tables, auto own_points,
-                        std::size_t first_number) -> base::Status {
-    ZKP_TRY(sum, plan.plan_sum(tables, own_points, first_number, job));
+  const auto fill = [&](auto& sum, const auto& tables, auto own_points, std::size_t first_number,
+                        auto constants) -> base::Status {
+    ZKP_TRY(sum, plan.plan_sum(tables, own_points, first_number, job,
+                               known != nullptr ? &(known->*constants) : nullptr));
     return {};
   };
   math::parallel::invoke(
-      [&] { results[0] = fill(plan.b_, prepared.b, key.b2, 0); },
-      [&] { results[1] = fill(plan.c_, prepared.c, key.c, key.public_count + 1); },
+      [&] { results[0] = fill(plan.b_, prepared.b, key.b2, 0, &PlanConstants::b); },
+      [&] {
+        results[1] = fill(plan.c_, prepared.c, key.c, key.public_count + 1, &PlanConstants::c);
+      },
       [&] {
         if (prepared.c.empty())
-          results[2] = fill(plan.h_, prepared.c, key.h, ValueNumbers(key).quotient);
+          results[2] =
+              fill(plan.h_, prepared.c, key.h, ValueNumbers(key).quotient, &PlanConstants::h);
       },
-      [&] { results[3] = fill(plan.a_, prepared.a, key.a, 0); });
+      [&] { results[3] = fill(plan.a_, prepared.a, key.a, 0, &PlanConstants::a); });
   for (const base::Status& result : results) ZKP_CHECK(result);
   return plan;
+}
+
+const PlanConstants* UniformPlan::known_constants() const {
+  const auto& constants = prepared_->plan_constants;
+  return constants && ranges_ == prepared_->ranges ? &*constants : nullptr;
+}
+
+std::optional<NewPreparedKey> UniformPlan::as_prepared_key() const {
+  const bool has_points = !prepared_->a.empty() || !prepared_->b.empty() || !prepared_->c.empty();
+  if (has_points || known_constants() != nullptr) return std::nullopt;
+  NewPreparedKey made;
+  made.timing = Timing::uniform;
+  made.ranges = ranges_;
+  made.plan_constants = {a_[0].msm.constants(), c_[0].msm.constants(), h_[0].msm.constants(),
+                         b_[0].msm.constants()};
+  return made;
 }
 
 bool UniformPlan::suits(const circom::Witness& witness, const math::Kernels& kernels) const {
@@ -177,6 +198,14 @@ base::Result<std::shared_ptr<const UniformPlan>> UniformPlans::plan_for(Entry wa
   if (find() == entries_.end()) entries_.push_back(wanted);
   if (entries_.size() > kMaxEntries) entries_.erase(entries_.begin());
   return wanted.plan;
+}
+
+std::optional<NewPreparedKey> UniformPlans::latest_as_prepared_key() const {
+  const std::scoped_lock lock(mutex_);
+  if (entries_.empty()) return std::nullopt;
+  std::optional<NewPreparedKey> made = entries_.back().plan->as_prepared_key();
+  if (made && entries_.size() > 1) made->ranges.resize(key_.wire_count);
+  return made;
 }
 
 std::size_t UniformPlans::memory_bytes() const {

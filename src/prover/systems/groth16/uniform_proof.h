@@ -24,6 +24,9 @@ class UniformPlan {
   base::Status begin_proof(ProofSums& sums, const circom::Witness& witness) const;
 
   [[nodiscard]] std::size_t memory_bytes() const;
+  // Returns a prepared key without points, from which this plan can be made again at once. Returns
+  // nothing if the plan was made from such a key, or from prepared points.
+  [[nodiscard]] std::optional<NewPreparedKey> as_prepared_key() const;
 
  private:
   template <class Params>
@@ -45,9 +48,12 @@ class UniformPlan {
   UniformPlan(const PreparedKey& prepared, WireRanges ranges)
       : prepared_(&prepared), ranges_(std::move(ranges)) {}
   template <class Params>
-  base::Result<Sum<Params>> plan_sum(const PreparedKey::Sum<math::AffinePoint<Params>>& tables,
-                                     base::UnalignedSpan<math::AffinePoint<Params>> own_points,
-                                     std::size_t first_number, const Job& job) const;
+  base::Result<Sum<Params>> plan_sum(
+      const PreparedKey::Sum<math::AffinePoint<Params>>& tables,
+      base::UnalignedSpan<math::AffinePoint<Params>> own_points, std::size_t first_number,
+      const Job& job, const typename math::UniformMsm<Params>::Constants* known) const;
+
+  [[nodiscard]] const PlanConstants* known_constants() const;
 
   const PreparedKey* prepared_;
   WireRanges ranges_;
@@ -69,6 +75,9 @@ class UniformPlans {
       ProofSums& sums, const circom::Witness& witness) const;
 
   [[nodiscard]] std::size_t memory_bytes() const;
+  // Returns as_prepared_key() of the latest plan. If a witness has broken the ranges of an earlier
+  // one, the result has an unknown range for each wire.
+  [[nodiscard]] std::optional<NewPreparedKey> latest_as_prepared_key() const;
 
  private:
   struct Entry {

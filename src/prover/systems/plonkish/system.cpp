@@ -79,7 +79,7 @@ class PlonkishKey final : public StepwiseKey {
   std::unique_ptr<ProofInProgress> begin_proof(const circom::Witness& witness, const Job& job,
                                                math::MsmRunner& msms) const override {
     return std::make_unique<RoundByRound>(system_, key_, witness, job, msms,
-                                          job.timing == Timing::uniform ? &uniform_ : nullptr);
+                                          plan_work(job.timing).is_uniform ? &uniform_ : nullptr);
   }
 
   base::Result<double> prepare(const KeyPreparation& /*preparation*/, const Job& /*job*/,

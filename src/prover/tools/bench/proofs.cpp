@@ -70,7 +70,7 @@ base::Result<Benchmarks::Report> ThisCurveBenchmarks::groth16(const systems::Loa
   Report report;
   report["wires"] = proving_key.wire_count;
   report["domain_size"] = proving_key.domain_size();
-  report["timing"] = name_of(job.timing == Timing::uniform ? job.timing : key.cache_timing());
+  report["timing"] = name_of(job.timing);
   report["seconds"] = timing.seconds;
   report["spread"] = timing.spread;
   if (options.at_once > 1) {

@@ -267,15 +267,6 @@ Explanation describe_broken(const ConstraintSystem& system, std::span<const std:
 
 // --- A program that stops ------------------------------------------------------------------------
 
-// Returns the name in the circuit's source. circom 2 names the program's functions
-// TEMPLATE_NUMBER_run and FUNCTION_NUMBER.
-std::string source_name(const circom::witness::Image& image, const ActiveCall& call) {
-  if (call.function >= image.function_names.size()) return "";
-  std::string name = image.function_names[call.function];
-  if (call.instance && name.ends_with("_run")) name.erase(name.rfind('_'));
-  return name.substr(0, name.rfind('_'));
-}
-
 // Returns the full name of an instance. `depth`, which is 1 for `main`, tells where in a signal's
 // name the instance ends and the buses begin.
 std::string_view instance_name(const circom::witness::Image& image, Symbols symbols,
@@ -312,7 +303,8 @@ void set_stack(Explanation& explanation, const Stop& stop, const circom::witness
     const std::string_view found = instance_name(image, symbols, each.instance, each.depth);
     if (!found.empty()) name = found;
     const ActiveCall& call = *each.call;
-    stack.push_back({std::string(name), !call.instance, source_name(image, call), call.line});
+    stack.push_back(
+        {std::string(name), !call.instance, image.source_name(call.function), call.line});
   }
   if (stack.empty()) stack.push_back({.instance = "main"});
   std::ranges::reverse(stack);

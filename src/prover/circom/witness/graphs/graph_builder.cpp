@@ -32,7 +32,7 @@ base::Result<GraphBuilder> GraphBuilder::start(std::uint64_t node_count, std::si
     return module_over_limit("the number of the graph's nodes", node_count, max_nodes);
   GraphBuilder builder(max_nodes);
   builder.nodes_.reserve(static_cast<std::size_t>(node_count));
-  builder.graph().expect_distinct(static_cast<std::size_t>(node_count));
+  builder.graph().reserve(static_cast<std::size_t>(node_count + node_count / 8));
   return builder;
 }
 
@@ -105,9 +105,6 @@ base::Status GraphBuilder::add(NodeId expression) {
   if (constexpr std::size_t kMaxSlowSteps = 1'000'000; slow_steps_ > kMaxSlowSteps)
     return module_over_limit("the work for the graph's roots, powers and divisions", slow_steps_,
                              kMaxSlowSteps);
-  // Only nodes that were chosen to have equal hashes need so many.
-  if (graph().collisions() > 1'000'000 + 100 * std::uint64_t{graph().nodes().size()})
-    return invalid_module("the graph's nodes are made to be slow to read");
   nodes_.push_back(expression);
   return {};
 }

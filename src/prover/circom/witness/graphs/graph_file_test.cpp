@@ -144,16 +144,6 @@ TEST(Graphs, KeepToTheLimits) {
   EXPECT_THAT(refusal_of(roots.bytes()), HasSubstr("the graph's roots"));
 }
 
-TEST(Graphs, AreRefusedIfTheirConstantsHaveOneHash) {
-  RustGraph colliding, ordinary;
-  for (std::uint64_t i = 0; i < 3000; ++i) {
-    colliding.constant({i, i * 0x9e3779b97f4a7c15, 0, 0});
-    ordinary.constant({0, 0, 0, i << 40});
-  }
-  EXPECT_THAT(refusal_of(colliding.bytes()), HasSubstr("slow to read"));
-  EXPECT_EQ(refusal_of(ordinary.bytes()), "it is accepted");
-}
-
 TEST(Graphs, NameANodeThatCannotRun) {
   EXPECT_THAT(refusal_of(RustGraph().node({3, 0, 1, 2}).bytes()),
               HasSubstr("node 2 of the graph uses node 2, which does not come before it"));

@@ -15,6 +15,9 @@ struct [[gnu::packed]] Element {
   // If this bit of `form` is set, `limbs` holds the element in Montgomery form, even for a short
   // element. Otherwise, the limbs of a long element are in standard form.
   static constexpr std::uint32_t kMontgomery = 0x40000000;
+  // No program writes this `form`. While a program is unrolled, it marks an element that depends on
+  // the inputs, and `value` then says which expression it is.
+  static constexpr std::uint32_t kSymbol = kLong | 0x1d5e3b97;
 
   std::int32_t value = 0;
   std::uint32_t form = 0;
@@ -25,6 +28,7 @@ struct [[gnu::packed]] Element {
   static Element from_standard(const Uint256& value);  // REQUIRES: `value` is less than r.
 
   [[nodiscard]] bool is_long() const { return (form & kLong) != 0; }
+  [[nodiscard]] bool is_symbol() const { return form == kSymbol; }
   // Every element except 0 is true.
   [[nodiscard]] bool is_true() const {
     return is_long() ? (limbs[0] | limbs[1] | limbs[2] | limbs[3]) != 0 : value != 0;

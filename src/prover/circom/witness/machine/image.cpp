@@ -13,7 +13,7 @@ base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) 
   Image image;
   ZKP_TRY(image.code, translate(module));
   ZKP_TRY(static_cast<Interface&>(image), read_interface(module, image.code, limits));
-  if constexpr (kUsesShortcuts) mark_shortcuts(image.code);
+  mark_shortcuts(image.code);
 
   const auto imports = static_cast<std::uint32_t>(module.imports.size());
   for (const std::uint32_t function : module.table) {
@@ -30,6 +30,18 @@ base::Result<Image> read_image(base::ByteView wasm, const ModuleLimits& limits) 
   image.max_memory_pages = module.max_memory_pages;
   image.locations = AssertionLocations(wasm);
   return image;
+}
+
+// circom 2 names its functions TEMPLATE_NUMBER_run and FUNCTION_NUMBER.
+std::string Image::source_name(std::uint32_t function) const {
+  if (function >= function_names.size()) return "";
+  std::string name = function_names[function];
+  if (is_template(function)) name.erase(name.rfind('_'));
+  return name.substr(0, name.rfind('_'));
+}
+
+bool Image::is_template(std::uint32_t function) const {
+  return function < function_names.size() && function_names[function].ends_with("_run");
 }
 
 base::Result<base::Pages> reserve_memory(const Image& image) {

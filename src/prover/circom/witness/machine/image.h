@@ -22,6 +22,10 @@ struct Image : Interface {
   AssertionLocations locations;
   // The name of each function in code.functions. It is empty if the program has no names.
   std::vector<std::string> function_names;
+
+  // Returns the name that a template or a function has in the circuit's source, or "".
+  [[nodiscard]] std::string source_name(std::uint32_t function) const;
+  [[nodiscard]] bool is_template(std::uint32_t function) const;
 };
 
 // Parses a .wasm. Fails with the errors of read_module(), translate() and read_interface().

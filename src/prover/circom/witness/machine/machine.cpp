@@ -25,7 +25,6 @@ constexpr std::int64_t kPowerCost = 500;  // Fr_pow counts as this many instruct
 
 constexpr std::size_t kMaxMessages = 32;
 constexpr std::size_t kMaxMessageLength = 256;
-constexpr std::size_t kMaxLineLength = 65536;
 
 Error trap(std::string_view reason) {
   return {ErrorCode::internal, fmt::format("the circuit's program failed: {}", reason)};
@@ -43,6 +42,7 @@ Machine::Machine(const Image& image, const MachineOptions& options, base::Pages 
       memory_(std::move(memory)),
       registers_(std::move(registers)),
       memory_bytes_(image.memory_pages * Module::kPageBytes),
+      log_(options.log),
       run_(&Machine::run<false>) {
   for (const DataSegment& segment : image.data) {
     std::ranges::copy(segment.bytes, memory_.data() + segment.address);
@@ -63,6 +63,11 @@ base::Result<std::uint32_t> Machine::call(std::uint32_t function,
   std::ranges::copy(arguments, registers + 1);
   ZKP_TRY(const std::uint64_t result, (this->*run_)(function, registers));
   return static_cast<std::uint32_t>(result);
+}
+
+base::Result<std::string> Machine::text_of(std::uint32_t function, std::uint32_t argument) {
+  ZKP_CHECK(call(function, {argument}));
+  return read_message(reinterpret_cast<std::uint64_t*>(registers_.data()));
 }
 
 void Machine::set_observer(Observer& observer) {
@@ -116,7 +121,7 @@ base::Result<std::uint64_t> Machine::run(std::uint32_t function, std::uint64_t* 
   if (!enter(function, 0)) return too_deep();
 
   while (true) {
-    if (kUsesShortcuts && !kIsObserved && next->shortcut != 0) {
+    if (!kIsObserved && next->shortcut != 0) {
       next =
           run_shortcuts(code, next, r, {memory, static_cast<std::size_t>(memory_bytes_)}, budget_);
     }
@@ -307,7 +312,7 @@ base::Status Machine::import(Import import, const std::array<std::uint32_t, 3>& 
     case Import::write_buffer_message:
       if (options_->log) {
         ZKP_TRY(const std::string text, read_message(registers));
-        add_to_log(text);
+        log_.add_text(text);
       }
       break;
     case Import::show_shared_memory:
@@ -346,20 +351,9 @@ base::Result<std::string> Machine::read_message(std::uint64_t* registers) {
   return text;
 }
 
-// Texts and numbers of one call of log() are separated by spaces. A line feed ends the line.
-void Machine::add_to_log(std::string_view text) {
-  if (text == "\n") {
-    options_->log(line_);
-    line_.clear();
-  } else if (line_.size() < kMaxLineLength) {
-    if (!line_.empty()) line_ += ' ';
-    line_ += text;
-  }
-}
-
 void Machine::add_to_log(const Uint256& number) {
-  add_to_log(math::Fr::from_standard(number).to_decimal());
-  if (!image_->logs_texts) add_to_log("\n");
+  log_.add_number(number);
+  if (!image_->logs_texts) log_.add_text("\n");
 }
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

@@ -12,6 +12,7 @@
 #include "base/result.h"
 #include "prover/circom/witness/machine/element.h"
 #include "prover/circom/witness/machine/image.h"
+#include "prover/circom/witness/machine/log_lines.h"
 #include "prover/circom/witness/machine/observer.h"
 
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
@@ -40,6 +41,9 @@ class Machine {
   // REQUIRES: the function has as many parameters as there are arguments.
   base::Result<std::uint32_t> call(std::uint32_t function,
                                    std::initializer_list<std::uint32_t> arguments);
+
+  // Calls the function that prepares a text for the log, and returns that text.
+  base::Result<std::string> text_of(std::uint32_t function, std::uint32_t argument);
 
   // Fails like call() if the time is over or a stop is requested.
   base::Status check_limits() const;
@@ -80,7 +84,6 @@ class Machine {
   base::Status import(Import import, const std::array<std::uint32_t, 3>& arguments,
                       std::uint64_t* registers);
   base::Result<std::string> read_message(std::uint64_t* registers);
-  void add_to_log(std::string_view text);
   void add_to_log(const Uint256& number);
 
   const Image* image_;
@@ -95,7 +98,7 @@ class Machine {
   // many short calls neither escape the timeout nor read the clock each time.
   std::int64_t budget_ = 0;
   std::vector<std::string> messages_;  // The error messages that the program has printed.
-  std::string line_;                   // The log line so far, until the program ends it.
+  LogLines log_;
   FailedChecks failed_checks_;
   bool in_import_ = false;
   Observer* observer_ = nullptr;

@@ -18,13 +18,14 @@ class ShortcutRunner {
  public:
   // REQUIRES: the memory has room for an element.
   ShortcutRunner(const Code& code, const Instruction* next, std::uint64_t* registers,
-                 std::span<std::uint8_t> memory, std::int64_t budget)
+                 std::span<std::uint8_t> memory, std::int64_t budget, SymbolOperators* symbols)
       : first_(code.instructions.data()),
         next_(next),
         registers_(registers),
         memory_(memory.data()),
         max_address_(memory.size() - Element::kBytes),
-        budget_(budget) {}
+        budget_(budget),
+        symbols_(symbols) {}
 
   [[nodiscard]] const Instruction* next() const { return next_; }
   [[nodiscard]] std::int64_t budget() const { return budget_; }
@@ -91,7 +92,9 @@ class ShortcutRunner {
       }
       case Part::load: {
         const std::uint64_t at = std::uint64_t{word<kIsChained>(i, 0)} + immediate(i);
-        return at <= max_address_ && set(i, base::load_le<std::uint32_t>(memory_ + at));
+        if (at > max_address_) return false;
+        const auto loaded = base::load_le<std::uint32_t>(memory_ + at);
+        return loaded != Element::kSymbol && set(i, loaded);
       }
       case Part::store: {
         const std::uint64_t at = std::uint64_t{word(i, 0)} + immediate(i);
@@ -106,14 +109,15 @@ class ShortcutRunner {
       case Part::is_true: {
         if (kIsChained && last_head_ <= 1) return set(i, last_head_);
         const std::uint32_t at = word(i, 0);
-        return at <= max_address_ && set(i, element(at).is_true() ? 1 : 0);
+        return at <= max_address_ && !element(at).is_symbol() &&
+               set(i, element(at).is_true() ? 1 : 0);
       }
       case Part::to_integer: {
         const std::uint32_t at = word(i, 0);
         if (at > max_address_) return false;
         const Element& a = element(at);
         if (a.is_long()) [[unlikely]] {
-          return set(i, a.to_integer());
+          return !a.is_symbol() && set(i, a.to_integer());
         }
         return set(i, static_cast<std::uint32_t>(a.value));
       }
@@ -174,7 +178,9 @@ class ShortcutRunner {
         return true;
       }
     }
-    if (!apply(op, a, b, element(to))) return false;
+    const bool has_symbol = symbols_ != nullptr && (a.is_symbol() || b.is_symbol());
+    if (!(has_symbol ? symbols_->apply(op, a, b, element(to)) : apply(op, a, b, element(to))))
+      return false;
     last_head_ = base::load_le<std::uint64_t>(memory_ + to);
     return true;
   }
@@ -216,6 +222,7 @@ class ShortcutRunner {
   // The last address at which an element fits. Words beyond it are left to Machine.
   const std::uint64_t max_address_;
   std::int64_t budget_;
+  SymbolOperators* const symbols_;
   // What a chained part reads: the latest value that was written to a register, and the address and
   // the head of the latest result of a field operator. A head is an element's `value` and `form`.
   std::uint64_t last_integer_ = 0;
@@ -227,9 +234,9 @@ class ShortcutRunner {
 
 const Instruction* run_shortcuts(const Code& code, const Instruction* next,
                                  std::uint64_t* registers, std::span<std::uint8_t> memory,
-                                 std::int64_t& budget) {
+                                 std::int64_t& budget, SymbolOperators* symbols) {
   if (memory.size() < Element::kBytes) return next;
-  ShortcutRunner runner(code, next, registers, memory, budget);
+  ShortcutRunner runner(code, next, registers, memory, budget, symbols);
   runner.run(std::make_index_sequence<shortcut::kSequences.size()>());
   budget = runner.budget();
   return runner.next();

@@ -24,6 +24,11 @@ struct HeldInteger {
   friend bool operator==(const HeldInteger&, const HeldInteger&) = default;
 };
 
+// Merges the values of two paths. If they differ, the result depends on inputs and is unknown.
+inline HeldInteger same_or_unknown(PathId /*path*/, const HeldInteger& a, const HeldInteger& b) {
+  return a == b ? a : HeldInteger{.kind = HeldInteger::Kind::unknown};
+}
+
 // An integer that is `a` on `path`, and `b` on the rest of the path `within`. It is needed because
 // circom 0.5 compiles `c ? x : y` into a choice between the addresses of x and y.
 struct Choice {
@@ -65,7 +70,7 @@ class Versions {
       for (; newest != 0 && !paths_.is_exhausted(); newest = versions_[newest].older) {
         const Version<Value>& version = versions_[newest];
         if (paths_.implies(path, version.path)) return version.value;
-        if (paths_.are_disjoint(path, version.path)) continue;
+        if (paths_.is_impossible(version.path) || paths_.are_disjoint(path, version.path)) continue;
         // Newer versions overwrite this version.
         if (paths_.is_covered(version.path, covered)) continue;
         paths_.add(covered, version.path);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "base/os/large_pages.h"
 #include "prover/circom/witness/machine/element.h"
 
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
@@ -13,9 +14,17 @@ __extension__ using Wide = __int128;
 constexpr std::int64_t kSmallBound = std::int64_t{1} << 62;
 constexpr Range kNotSmall{.min = 1, .max = 0};
 
-std::optional<Range> small_range(Wide min, Wide max) {
-  if (min <= -kSmallBound || max >= kSmallBound) return std::nullopt;
+Range small_range(Wide min, Wide max) {
+  if (min <= -kSmallBound || max >= kSmallBound) return kNotSmall;
   return Range{static_cast<std::int64_t>(min), static_cast<std::int64_t>(max)};
+}
+
+Range range_of_product(const Range& x, const Range& y) {
+  const Wide of_mins = Wide{x.min} * y.min, of_maxes = Wide{x.max} * y.max;
+  if (x.min >= 0 && y.min >= 0) return small_range(of_mins, of_maxes);
+  const auto [min, max] =
+      std::minmax({of_mins, of_maxes, Wide{x.min} * y.max, Wide{x.max} * y.min});
+  return small_range(min, max);
 }
 
 // Returns the signed number that a field element stands for, if that number is small.
@@ -43,24 +52,18 @@ std::optional<unsigned> power_of_two(const Uint256& value) {
   return power;
 }
 
-// Makes the low bits, which choose the bucket, depend on all bits.
-std::uint64_t mixed(std::uint64_t hash) {
-  hash = (hash ^ hash >> 32) * 0x9e3779b97f4a7c15;
-  return hash ^ hash >> 32;
-}
+constexpr unsigned kNodeSlotBits = 12, kConstantSlotBits = 14;
+constexpr std::uint64_t kGolden = 0x9e3779b97f4a7c15;  // See Knuth's multiplicative hashing.
 
 std::uint64_t hash_of(const Node& node) {
-  std::uint64_t hash = std::uint64_t{node.a} << 32 | node.b;
-  hash ^= std::uint64_t{node.c} << 16 ^ std::uint64_t{static_cast<std::uint8_t>(node.kind)} << 60 ^
-          std::uint64_t{static_cast<std::uint8_t>(node.op)} << 52;
-  hash *= 0x9e3779b97f4a7c15;  // The factor is 2^64 / golden ratio (Knuth's multiplicative hash).
-  return mixed(hash);
+  const std::uint64_t rest = std::uint64_t{node.c} << 16 |
+                             std::uint64_t{static_cast<std::uint8_t>(node.kind)} << 8 |
+                             static_cast<std::uint8_t>(node.op);
+  return ((std::uint64_t{node.a} << 32 | node.b) + rest * kGolden) * kGolden;
 }
 
-std::uint64_t hash_of(const Uint256& value) {
-  std::uint64_t hash = 0;
-  for (const std::uint64_t limb : value) hash = (hash ^ limb) * 0x9e3779b97f4a7c15;
-  return mixed(hash);
+std::size_t slot_of(std::uint64_t word) {
+  return static_cast<std::size_t>((word ^ word >> 29) * kGolden >> (64 - kConstantSlotBits));
 }
 
 constexpr bool is_commutative(FieldOperator op) {
@@ -86,87 +89,68 @@ constexpr bool is_comparison(FieldOperator op) {
 
 }  // namespace
 
-void Graph::expect_distinct(std::size_t count) {
-  expects_distinct_ = true;
-  nodes_.reserve(count + count / 8);
-  ranges_.reserve(nodes_.capacity());
+// Node 0 is the constant 0, so that each slot of the tables has a valid node from the start.
+Graph::Graph()
+    : nodes_{{.kind = Node::Kind::constant}},
+      ranges_(1),
+      constants_(1),
+      recent_nodes_(1 << kNodeSlotBits),
+      recent_constants_(1 << kConstantSlotBits) {}
+
+void Graph::reserve(std::size_t node_count) {
+  nodes_.reserve(node_count);
+  ranges_.reserve(node_count);
+  base::ask_for_large_pages(nodes_.data(), node_count * sizeof(Node));
+  base::ask_for_large_pages(ranges_.data(), node_count * sizeof(Range));
 }
 
-bool Graph::is_hashed(const Node& node) const {
-  using enum FieldOperator;
-  return !expects_distinct_ || node.kind != Node::Kind::operation ||
-         (node.op != add && node.op != subtract && node.op != multiply);
-}
-
-NodeId Graph::append(const Node& node, const std::optional<Range>& range) {
-  nodes_.push_back(node);
-  ranges_.push_back(range.value_or(kNotSmall));
+// These two are inlined, and write member by member, so that a new node passes through registers.
+[[gnu::always_inline]] inline NodeId Graph::append(Node node, Range range) {
+  Node& stored = nodes_.emplace_back();
+  stored.kind = node.kind;
+  stored.op = node.op;
+  stored.a = node.a;
+  stored.b = node.b;
+  stored.c = node.c;
+  ranges_.emplace_back() = range;
   return static_cast<NodeId>(nodes_.size() - 1);
 }
 
-NodeId Graph::intern(const Node& node, const std::optional<Range>& range) {
-  if (!is_hashed(node)) return append(node, range);
-  if (2 * (hashed_count_ + 1) > buckets_.size()) grow();
-  const bool is_constant = node.kind == Node::Kind::constant;
-  const std::uint64_t hash = is_constant ? hash_of(constants_[node.a]) : hash_of(node);
-  const std::size_t mask = buckets_.size() - 1;
-  std::size_t bucket = hash & mask;
-  while (buckets_[bucket] != 0) {
-    const Node& other = nodes_[buckets_[bucket] - 1];
-    const bool same = is_constant ? other.kind == Node::Kind::constant &&
-                                        constants_[other.a] == constants_[node.a]
-                                  : other == node;
-    if (same) return buckets_[bucket] - 1;
-    ++collisions_;
-    bucket = (bucket + 1) & mask;
-  }
+[[gnu::always_inline]] inline NodeId Graph::intern(Node node, Range range) {
+  const std::uint64_t hash = hash_of(node);
+  Recent& recent = recent_nodes_[static_cast<std::size_t>(hash >> (64 - kNodeSlotBits))];
+  const auto rest = static_cast<std::uint32_t>(hash >> 20);
+  if (recent.hash == rest && nodes_[recent.node] == node) return recent.node;
   const NodeId id = append(node, range);
-  buckets_[bucket] = id + 1;
-  ++hashed_count_;
+  recent = {rest, id};
   return id;
 }
 
-void Graph::grow() {
-  buckets_.assign(std::max<std::size_t>(1024, 2 * buckets_.size()), 0);
-  const std::size_t mask = buckets_.size() - 1;
-  for (NodeId id = 0; id < nodes_.size(); ++id) {
-    const Node& node = nodes_[id];
-    if (!is_hashed(node)) continue;
-    std::size_t bucket =
-        (node.kind == Node::Kind::constant ? hash_of(constants_[node.a]) : hash_of(node)) & mask;
-    while (buckets_[bucket] != 0) bucket = (bucket + 1) & mask;
-    buckets_[bucket] = id + 1;
-  }
+NodeId Graph::small_constant(std::int64_t value) {
+  NodeId& recent = recent_constants_[slot_of(static_cast<std::uint64_t>(value))];
+  if (ranges_[recent].min == value && ranges_[recent].max == value) return recent;
+  const auto index = static_cast<std::uint32_t>(constants_.size());
+  constants_.push_back(from_signed(value));
+  return recent = append({.kind = Node::Kind::constant, .a = index}, Range{value, value});
 }
 
 NodeId Graph::constant(const Uint256& value) {
-  const auto number = small_number(value);
+  if (const auto number = small_number(value)) return small_constant(*number);
+  NodeId& recent =
+      recent_constants_[slot_of(value[0] + 3 * value[1] + 5 * value[2] + 7 * value[3])];
+  if (constants_[nodes_[recent].a] == value) return recent;
+  const auto index = static_cast<std::uint32_t>(constants_.size());
   constants_.push_back(value);
-  const auto index = static_cast<std::uint32_t>(constants_.size() - 1);
-  const NodeId id = intern({.kind = Node::Kind::constant, .a = index},
-                           number ? std::optional(Range{*number, *number}) : std::nullopt);
-  if (nodes_[id].a != index) constants_.pop_back();
-  return id;
+  return recent = append({.kind = Node::Kind::constant, .a = index}, kNotSmall);
 }
 
 NodeId Graph::input(std::uint32_t index) {
-  return intern({.kind = Node::Kind::input, .a = index}, std::nullopt);
+  return intern({.kind = Node::Kind::input, .a = index}, kNotSmall);
 }
 
-std::optional<Uint256> Graph::constant_of(NodeId node) const {
-  if (nodes_[node].kind != Node::Kind::constant) return std::nullopt;
-  return constants_[nodes_[node].a];
-}
-
-std::optional<Range> Graph::range_of(NodeId node) const {
-  const Range& range = ranges_[node];
-  if (range.min > range.max) return std::nullopt;
-  return range;
-}
-
-bool Graph::is_constant(NodeId node, std::uint64_t value) const {
-  return nodes_[node].kind == Node::Kind::constant &&
-         constants_[nodes_[node].a] == Uint256{value, 0, 0, 0};
+// A node whose range has only one value is that value, even if it is no constant.
+bool Graph::is_constant(NodeId node, std::int64_t value) const {
+  return ranges_[node].min == value && ranges_[node].max == value;
 }
 
 NodeId Graph::truth(NodeId node) {
@@ -184,7 +168,7 @@ NodeId Graph::select(NodeId condition, NodeId a, NodeId b) {
   }
   const auto range_a = range_of(a);
   const auto range_b = range_of(b);
-  std::optional<Range> range;
+  Range range = kNotSmall;
   if (range_a && range_b) {
     range = Range{std::min(range_a->min, range_b->min), std::max(range_a->max, range_b->max)};
   }
@@ -193,48 +177,55 @@ NodeId Graph::select(NodeId condition, NodeId a, NodeId b) {
 
 NodeId Graph::operation(FieldOperator op, NodeId a, NodeId b) {
   if (is_unary(op)) b = a;
-  const auto constant_a = constant_of(a);
-  const auto constant_b = constant_of(b);
-  if (constant_a && constant_b) {
+  if (is_constant(a) && is_constant(b)) {
     Element result;
-    if (!apply(op, Element::from_standard(*constant_a), Element::from_standard(*constant_b),
+    if (!apply(op, Element::from_standard(*constant_of(a)), Element::from_standard(*constant_of(b)),
                result)) {
       return constant(0);
     }
     return constant(result.standard());
   }
   if (is_commutative(op) && a > b) std::swap(a, b);
+  if (op <= FieldOperator::multiply) return arithmetic(op, a, b);
   if (const auto simple = simplify(op, a, b)) return *simple;
   return intern({.kind = Node::Kind::operation, .op = op, .a = a, .b = b}, range_after(op, a, b));
 }
 
+// Makes a sum, a difference or a product, as most nodes are.
+NodeId Graph::arithmetic(FieldOperator op, NodeId a, NodeId b) {
+  const Range x = ranges_[a], y = ranges_[b];
+  const bool are_small = x.min <= x.max && y.min <= y.max;
+  Range range = kNotSmall;
+  if (op == FieldOperator::add) {
+    if (is_constant(a, 0)) return b;
+    if (is_constant(b, 0)) return a;
+    if (are_small) range = small_range(x.min + y.min, x.max + y.max);
+  } else if (op == FieldOperator::subtract) {
+    if (is_constant(b, 0)) return a;
+    if (a == b) return constant(0);
+    if (are_small) range = small_range(x.min - y.max, x.max - y.min);
+  } else {
+    if (is_constant(a, 0) || is_constant(b, 1)) return a;
+    if (is_constant(b, 0) || is_constant(a, 1)) return b;
+    if (are_small) {
+      // x * (x - 1) and x * (1 - x) are 0 for bits. The difference is the later node.
+      const Node& factor = nodes_[b];
+      if (x.is_bool() && factor.kind == Node::Kind::operation &&
+          factor.op == FieldOperator::subtract && (factor.a == a || factor.b == a) &&
+          is_constant(factor.a == a ? factor.b : factor.a, 1)) {
+        return constant(0);
+      }
+      range = range_of_product(x, y);
+    }
+  }
+  return intern({.kind = Node::Kind::operation, .op = op, .a = a, .b = b}, range);
+}
+
 std::optional<NodeId> Graph::simplify(FieldOperator op, NodeId a, NodeId b) {
   // Commutative operands are sorted by node, so a constant can be on either side.
-  const NodeId other = constant_of(a) ? b : a;
-  const NodeId fixed = constant_of(a) ? a : b;
+  const NodeId other = is_constant(a) ? b : a;
+  const NodeId fixed = is_constant(a) ? a : b;
   switch (op) {
-    case FieldOperator::add:
-      if (is_constant(fixed, 0)) return other;
-      break;
-    case FieldOperator::subtract:
-      if (is_constant(b, 0)) return a;
-      if (a == b) return constant(0);
-      break;
-    case FieldOperator::multiply: {
-      if (is_constant(fixed, 0)) return fixed;
-      if (is_constant(fixed, 1)) return other;
-      // x * (x - 1) and x * (1 - x) are 0 for bits.
-      const auto excludes = [&](NodeId difference, NodeId x) {
-        const Node& node = nodes_[difference];
-        const auto range = range_of(x);
-        return node.kind == Node::Kind::operation && node.op == FieldOperator::subtract &&
-               ((node.a == x && is_constant(node.b, 1)) ||
-                (node.b == x && is_constant(node.a, 1))) &&
-               range && range->is_bool();
-      };
-      if (excludes(a, b) || excludes(b, a)) return constant(0);
-      break;
-    }
     case FieldOperator::divide:
       if (const auto divisor = constant_of(b)) {
         const math::Fr inverse = math::Fr::from_standard(*divisor).inverse();
@@ -286,8 +277,8 @@ std::optional<NodeId> Graph::simplify_comparison(FieldOperator op, NodeId a, Nod
     case FieldOperator::equal:
     case FieldOperator::not_equal: {
       if (below || above) return answer(op == FieldOperator::not_equal);
-      const NodeId fixed = constant_of(a) ? a : b;
-      const NodeId bit = constant_of(a) ? b : a;
+      const NodeId fixed = is_constant(a) ? a : b;
+      const NodeId bit = is_constant(a) ? b : a;
       const bool is_zero = is_constant(fixed, 0);
       if (!range_of(bit)->is_bool() || (!is_zero && !is_constant(fixed, 1))) return std::nullopt;
       if (is_zero == (op == FieldOperator::not_equal)) return bit;
@@ -344,8 +335,8 @@ std::optional<NodeId> Graph::simplify_bits(FieldOperator op, NodeId a, NodeId b)
       if (right && !math::less_than(*right, {kFieldBits, 0, 0, 0})) return constant(0);
       break;
     case FieldOperator::bit_and: {
-      const NodeId fixed = constant_of(a) ? a : b;
-      const NodeId other = constant_of(a) ? b : a;
+      const NodeId fixed = is_constant(a) ? a : b;
+      const NodeId other = is_constant(a) ? b : a;
       const auto mask = constant_of(fixed);
       if (!mask || (*mask)[1] != 0 || (*mask)[2] != 0 || (*mask)[3] != 0) break;
       const auto count = static_cast<unsigned>(std::countr_one((*mask)[0]));
@@ -375,7 +366,7 @@ NodeId Graph::bits(NodeId a, unsigned count, unsigned shift) {
   return intern({.kind = Node::Kind::bits, .a = a, .b = count, .c = shift}, Range{0, max});
 }
 
-std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) const {
+Range Graph::range_after(FieldOperator op, NodeId a, NodeId b) const {
   if (is_comparison(op) || op == FieldOperator::logical_and || op == FieldOperator::logical_or ||
       op == FieldOperator::logical_not) {
     return Range{0, 1};
@@ -388,22 +379,6 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
     return static_cast<std::int64_t>(std::bit_ceil(static_cast<std::uint64_t>(value) + 1) - 1);
   };
   switch (op) {
-    case FieldOperator::add:
-      if (both)
-        return small_range(Wide{range_a->min} + range_b->min, Wide{range_a->max} + range_b->max);
-      break;
-    case FieldOperator::subtract:
-      if (both)
-        return small_range(Wide{range_a->min} - range_b->max, Wide{range_a->max} - range_b->min);
-      break;
-    case FieldOperator::multiply:
-      if (both) {
-        const std::array<Wide, 4> ends = {
-            Wide{range_a->min} * range_b->min, Wide{range_a->min} * range_b->max,
-            Wide{range_a->max} * range_b->min, Wide{range_a->max} * range_b->max};
-        return small_range(*std::ranges::min_element(ends), *std::ranges::max_element(ends));
-      }
-      break;
     case FieldOperator::negate:
       if (range_a) return Range{-range_a->max, -range_a->min};
       break;
@@ -439,7 +414,7 @@ std::optional<Range> Graph::range_after(FieldOperator op, NodeId a, NodeId b) co
     default:
       break;
   }
-  return std::nullopt;
+  return kNotSmall;
 }
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

@@ -40,13 +40,14 @@ struct Range {
 
 class Graph {
  public:
-  // Makes room for this many nodes of a graph in which another tool has already merged equal ones.
-  // Equal sums, differences and products then stay apart, because the search for them is slow.
-  void expect_distinct(std::size_t count);
+  Graph();
+  void reserve(std::size_t node_count);
 
   // REQUIRES: `value` is less than r.
   NodeId constant(const Uint256& value);
-  NodeId constant(std::uint64_t value) { return constant(Uint256{value, 0, 0, 0}); }
+  NodeId constant(std::uint32_t value) { return small_constant(value); }
+  // REQUIRES: the absolute value is below 2^62.
+  NodeId small_constant(std::int64_t value);
   NodeId input(std::uint32_t index);
   // Returns the node for a `op` b, simplified if possible. Unary operators ignore `b`. Integer
   // division and modulo give 0 if `b` is 0.
@@ -57,30 +58,40 @@ class Graph {
   NodeId opposite(NodeId node) { return operation(FieldOperator::logical_not, node, node); }
 
   [[nodiscard]] std::span<const Node> nodes() const { return nodes_; }
-  [[nodiscard]] std::optional<Uint256> constant_of(NodeId node) const;
-  [[nodiscard]] std::optional<Range> range_of(NodeId node) const;
-  // Returns how often the search for a node has met another one.
-  [[nodiscard]] std::uint64_t collisions() const { return collisions_; }
+  [[nodiscard]] bool is_constant(NodeId node) const {
+    return nodes_[node].kind == Node::Kind::constant;
+  }
+  [[nodiscard]] std::optional<Uint256> constant_of(NodeId node) const {
+    return is_constant(node) ? std::optional(constants_[nodes_[node].a]) : std::nullopt;
+  }
+  [[nodiscard]] std::optional<Range> range_of(NodeId node) const {
+    const Range& range = ranges_[node];
+    return range.min <= range.max ? std::optional(range) : std::nullopt;
+  }
 
  private:
-  [[nodiscard]] bool is_hashed(const Node& node) const;
-  NodeId append(const Node& node, const std::optional<Range>& range);
-  NodeId intern(const Node& node, const std::optional<Range>& range);
-  void grow();
+  struct Recent {
+    std::uint32_t hash = 0;
+    NodeId node = 0;
+  };
+
+  NodeId append(Node node, Range range);
+  NodeId intern(Node node, Range range);
+  NodeId arithmetic(FieldOperator op, NodeId a, NodeId b);
   std::optional<NodeId> simplify(FieldOperator op, NodeId a, NodeId b);
   std::optional<NodeId> simplify_comparison(FieldOperator op, NodeId a, NodeId b);
   std::optional<NodeId> simplify_bits(FieldOperator op, NodeId a, NodeId b);
-  [[nodiscard]] bool is_constant(NodeId node, std::uint64_t value) const;
-  [[nodiscard]] std::optional<Range> range_after(FieldOperator op, NodeId a, NodeId b) const;
+  [[nodiscard]] bool is_constant(NodeId node, std::int64_t value) const;
+  [[nodiscard]] Range range_after(FieldOperator op, NodeId a, NodeId b) const;
   NodeId bits(NodeId a, unsigned count, unsigned shift);
 
   std::vector<Node> nodes_;
   std::vector<Range> ranges_;  // The range of each node. A node that is not small has min > max.
   std::vector<Uint256> constants_;
-  std::vector<NodeId> buckets_;  // A hash table of the nodes. A bucket holds a node + 1, or 0.
-  std::size_t hashed_count_ = 0;
-  std::uint64_t collisions_ = 0;
-  bool expects_distinct_ = false;
+  // For each hash, these have the latest node that had it, or 0. Equal expressions mostly follow each
+  // other closely, so tables that fit into the processor's cache find them.
+  std::vector<Recent> recent_nodes_;
+  std::vector<NodeId> recent_constants_;
 };
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

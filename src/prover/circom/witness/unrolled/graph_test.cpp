@@ -104,7 +104,7 @@ TEST(Graph, AssertionsGiveInputsTheirRanges) {
   Unrolled unrolled;
   Graph& graph = unrolled.graph;
   unrolled.wires = {graph.input(0), graph.input(1), graph.input(2)};
-  const auto assert_roots = [&](NodeId x, std::uint64_t root) {
+  const auto assert_roots = [&](NodeId x, std::uint32_t root) {
     const NodeId product =
         graph.operation(multiply, x, graph.operation(subtract, x, graph.constant(root)));
     return graph.operation(equal, product, graph.constant(0));

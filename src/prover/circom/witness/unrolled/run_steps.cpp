@@ -87,8 +87,8 @@ class FieldMultiplier {
 }  // namespace
 
 std::optional<Witness> run(const Steps& program, std::span<const Uint256> values, bool is_uniform,
-                           const math::Kernels* kernels) {
-  Witness witness(program.witness_size);
+                           const math::Kernels* kernels, base::SecretVector<Uint256>* logged) {
+  Witness witness(program.witness_size + program.logged_count());
   base::SecretVector<std::int64_t> small_places(program.small_places);
   base::SecretVector<Uint256> wide_places(program.wide_places);
   std::int64_t* const small = small_places.reveal_mutable().data();
@@ -233,7 +233,25 @@ std::optional<Witness> run(const Steps& program, std::span<const Uint256> values
         break;
     }
   }
-  return witness;
+  if (witness.size() == program.witness_size) return witness;
+  if (logged != nullptr) *logged = Witness::copy_of(witness.reveal().subspan(program.witness_size));
+  return Witness::copy_of(witness.reveal().first(program.witness_size));
+}
+
+void report_log(const Steps& steps, std::span<const Uint256> logged,
+                const LogLines::Listener& listener) {
+  LogLines lines(listener);
+  std::string_view texts = steps.log_texts;
+  for (std::size_t i = 0; i < logged.size(); i += 2) {
+    const std::string_view text = texts.substr(0, texts.find('\0'));
+    texts.remove_prefix(text.size() + 1);
+    if (logged[i] == Uint256{}) continue;
+    if (text.empty()) {
+      lines.add_number(logged[i + 1]);
+    } else {
+      lines.add_text(text);
+    }
+  }
 }
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

@@ -1,10 +1,12 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <span>
 #include <vector>
 
 #include "prover/circom/constraints/constraint_system.h"
+#include "prover/circom/witness/machine/log_lines.h"
 #include "prover/circom/witness/unrolled/unroll.h"
 #include "prover/math/kernels/kernels.h"
 
@@ -81,15 +83,19 @@ struct Steps {
   std::vector<Uint256> wide_constants;
   std::uint32_t small_places = 0, wide_places = 0;  // The lengths of the two arrays.
   std::vector<Step> steps;
-  bool omits_logs = true;  // Whether the program may call log(), which steps cannot do.
-  // See Unrolled. This is unknown for steps from a cache with the timing `fastest`.
-  std::optional<bool> guesses_paths;
-  // The ranges of the wires are null for steps from a cache, and if the steps guess.
+  // See Unrolled. The values of `logged` are written like further wires after the witness.
+  std::string log_texts;
+  std::optional<bool> guesses_paths;  // Stored steps may not say.
+  std::string place_of_guess;
+  // The ranges that the wires have if all checks pass. Stored steps may have none.
   std::shared_ptr<const WireRanges> ranges;
 
+  [[nodiscard]] std::size_t logged_count() const {
+    return 2 * static_cast<std::size_t>(std::ranges::count(log_texts, '\0'));
+  }
   [[nodiscard]] std::uint64_t memory_bytes() const {
     return steps.size() * sizeof(Step) + small_constants.size() * sizeof(std::int64_t) +
-           wide_constants.size() * sizeof(Uint256) +
+           wide_constants.size() * sizeof(Uint256) + log_texts.size() +
            (ranges ? ranges->size() * sizeof(ValueRange) : 0);
   }
   // Returns whether every place that a step names exists, so that run() stays within its memory.
@@ -104,6 +110,11 @@ base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> i
 // is set, no step branches on its values.
 // REQUIRES: steps.is_valid() is true.
 std::optional<Witness> run(const Steps& steps, std::span<const Uint256> values,
-                           bool is_uniform = false, const math::Kernels* kernels = nullptr);
+                           bool is_uniform = false, const math::Kernels* kernels = nullptr,
+                           base::SecretVector<Uint256>* logged = nullptr);
+
+// Gives the listener the lines that the program has logged. `logged` comes from run().
+void report_log(const Steps& steps, std::span<const Uint256> logged,
+                const LogLines::Listener& listener);
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

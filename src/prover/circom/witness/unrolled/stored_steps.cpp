@@ -1,6 +1,7 @@
 #include "prover/circom/witness/unrolled/stored_steps.h"
 
 #include "base/os/large_pages.h"
+#include "prover/circom/witness/inputs/wasm_reader.h"
 
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 namespace {
@@ -8,23 +9,25 @@ namespace {
 // Increase this whenever a step's meaning or layout changes, or a bug in this folder is fixed.
 constexpr std::uint32_t kStepsVersion = 2;
 
+constexpr std::size_t kMaxPlaceBytes = 600;
+
 struct StepsHead {
   std::uint32_t version, witness_size, small_places, wide_places, omits_logs;
 };
 
 }  // namespace
 
-void write_steps(const Steps& steps, base::ArrayWriter& out, Timing timing) {
-  out.add(std::vector<StepsHead>{{kStepsVersion, steps.witness_size, steps.small_places,
-                                  steps.wide_places, steps.omits_logs ? 1U : 0U}});
+void write_steps(const Steps& steps, base::ArrayWriter& out) {
+  out.add(std::vector<StepsHead>{
+      {kStepsVersion, steps.witness_size, steps.small_places, steps.wide_places, 0}});
   out.add(steps.inputs);
   out.add(steps.small_constants);
   out.add(steps.wide_constants);
   out.add(steps.steps);
-  // Caches for Timing::fastest have version 2, which lacks this array.
-  if (timing != Timing::fastest && steps.guesses_paths) {
-    out.add(std::vector<std::uint8_t>{*steps.guesses_paths});
-  }
+  out.add(std::vector<std::uint8_t>{steps.guesses_paths.value_or(true)});
+  out.add(steps.ranges ? *steps.ranges : WireRanges());
+  out.add(std::vector(steps.log_texts.begin(), steps.log_texts.end()));
+  out.add(std::vector(steps.place_of_guess.begin(), steps.place_of_guess.end()));
 }
 
 std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
@@ -37,16 +40,23 @@ std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
   steps->steps.reserve(stored.size());
   base::ask_for_large_pages(steps->steps.data(), stored.size_bytes());
   steps->steps.assign(stored.begin(), stored.end());
+  // The format of release 5 ends with the steps, or with the next array.
   if (!in.is_complete()) {
     const auto guesses = in.view<std::uint8_t>();
     if (guesses.size() != 1) return nullptr;
     steps->guesses_paths = guesses[0] != 0;
   }
-  if (head.size() != 1 || head[0].version != kStepsVersion) return nullptr;
+  if (!in.is_complete()) {
+    if (auto ranges = in.copy<ValueRange>(); !head.empty() && ranges.size() == head[0].witness_size)
+      steps->ranges = std::make_shared<const WireRanges>(std::move(ranges));
+    steps->log_texts = base::as_text(in.view<std::uint8_t>());
+    steps->place_of_guess = printable(in.view<std::uint8_t>(), kMaxPlaceBytes);
+  }
+  if (head.size() != 1 || head[0].version != kStepsVersion || head[0].omits_logs != 0)
+    return nullptr;
   steps->witness_size = head[0].witness_size;
   steps->small_places = head[0].small_places;
   steps->wide_places = head[0].wide_places;
-  steps->omits_logs = head[0].omits_logs != 0;
   return steps->is_valid() ? steps : nullptr;
 }
 

@@ -1,8 +1,9 @@
 #include <algorithm>
 #include <limits>
-#include <map>
+#include <unordered_map>
 #include <utility>
 
+#include "base/os/large_pages.h"
 #include "prover/circom/witness/unrolled/graph_ranges.h"
 #include "prover/circom/witness/unrolled/steps.h"
 
@@ -54,6 +55,13 @@ constexpr Uses uses_of(StepKind kind) {
   }
 }
 
+constexpr auto kUses = [] {
+  std::array<Uses, static_cast<std::size_t>(StepKind::check) + 1> uses{};
+  for (std::size_t kind = 0; kind < uses.size(); ++kind)
+    uses[kind] = uses_of(static_cast<StepKind>(kind));
+  return uses;
+}();
+
 constexpr std::uint32_t kNone = std::numeric_limits<std::uint32_t>::max();
 constexpr std::uint32_t kMaxPlaces = 1 << 22;
 // Until number_places() assigns the final indices, these bits mark places of constants and inputs.
@@ -86,7 +94,9 @@ class Emitter {
       : graph_(unrolled.graph),
         unrolled_(unrolled),
         nodes_(unrolled.graph.nodes()),
-        values_(nodes_.size()) {
+        values_(base::large_vector<Value>(nodes_.size())) {
+    for (const auto* list : {&unrolled.wires, &unrolled.logged, &unrolled.checks})
+      ends_.insert(ends_.end(), list->begin(), list->end());
     steps_.inputs.assign(inputs.begin(), inputs.end());
     steps_.witness_size = static_cast<std::uint32_t>(unrolled.wires.size());
     for (const Signal& signal : inputs) input_count_ += static_cast<std::uint32_t>(signal.size);
@@ -96,15 +106,13 @@ class Emitter {
     count_uses();
     // Most nodes take one step, and some need a conversion too.
     const auto used = static_cast<std::size_t>(std::ranges::count_if(values_, &Value::uses));
-    steps_.steps.reserve(used + used / 4 + unrolled_.wires.size() + unrolled_.checks.size());
-    // The ends are the wires, and then the checks. Those of each node form a linked list.
-    const std::size_t wire_count = unrolled_.wires.size();
-    std::vector<std::uint32_t> first_end(nodes_.size(), kNone),
-        next_end(wire_count + unrolled_.checks.size());
-    for (auto end = static_cast<std::uint32_t>(next_end.size()); end-- > 0;) {
-      const NodeId id =
-          end < wire_count ? unrolled_.wires[end] : unrolled_.checks[end - wire_count];
-      next_end[end] = std::exchange(first_end[id], end);
+    steps_.steps.reserve(used + used / 2 + ends_.size());
+    base::ask_for_large_pages(steps_.steps.data(), steps_.steps.capacity() * sizeof(Step));
+    // The ends of each node form a linked list.
+    const std::size_t wire_count = ends_.size() - unrolled_.checks.size();
+    std::vector<std::uint32_t> first_end(nodes_.size(), kNone), next_end(ends_.size());
+    for (auto end = static_cast<std::uint32_t>(ends_.size()); end-- > 0;) {
+      next_end[end] = std::exchange(first_end[ends_[end]], end);
     }
     for (NodeId id = 0; id < nodes_.size(); ++id) {
       if (values_[id].uses == 0) continue;
@@ -153,8 +161,7 @@ class Emitter {
   }
 
   void count_uses() {
-    for (const NodeId wire : unrolled_.wires) ++values_[wire].uses;
-    for (const NodeId check : unrolled_.checks) ++values_[check].uses;
+    for (const NodeId end : ends_) ++values_[end].uses;
     for (auto id = static_cast<NodeId>(nodes_.size()); id-- > 0;) {
       if (values_[id].uses == 0) continue;
       visit_operands(nodes_[id], [&](NodeId operand) { ++values_[operand].uses; });
@@ -174,12 +181,15 @@ class Emitter {
   struct Operands {
     std::uint32_t a = 0, b = 0, c = 0;
   };
-  void add(StepKind kind, std::uint32_t to, const Operands& operands) {
-    steps_.steps.push_back({.kind = static_cast<std::uint32_t>(kind),
-                            .c = operands.c,
-                            .to = to,
-                            .a = operands.a,
-                            .b = operands.b});
+  // The step is written in place. A processor stalls if it has to copy one that it has just put
+  // together.
+  [[gnu::always_inline]] void add(StepKind kind, std::uint32_t to, Operands operands) {
+    Step& step = steps_.steps.emplace_back();
+    step.kind = static_cast<std::uint8_t>(kind);
+    step.c = operands.c & 0xffffff;
+    step.to = to;
+    step.a = operands.a;
+    step.b = operands.b;
   }
 
   [[nodiscard]] bool is_small(NodeId id) const { return graph_.range_of(id).has_value(); }
@@ -200,9 +210,8 @@ class Emitter {
     return kConstant | static_cast<std::uint32_t>(found->second);
   }
   std::uint32_t wide_constant(const Uint256& value) {
-    const auto [found, is_new] = wide_constants_.try_emplace(value, wide_constants_.size());
-    if (is_new) steps_.wide_constants.push_back(value);
-    return kConstant | static_cast<std::uint32_t>(found->second);
+    steps_.wide_constants.push_back(value);
+    return kConstant | static_cast<std::uint32_t>(steps_.wide_constants.size() - 1);
   }
 
   // Each function below returns the place of a node's value in one form, converting it if needed.
@@ -264,17 +273,17 @@ class Emitter {
 
   // Emits the step that calculates a node. The operands' places are released first, so that the
   // result can reuse one of them.
-  void produce_small(NodeId id, StepKind kind, const Operands& operands) {
+  void produce_small(NodeId id, StepKind kind, Operands operands) {
     release_operands(id);
     values_[id].small = small_.take();
     add(kind, values_[id].small, operands);
   }
-  void produce_standard(NodeId id, StepKind kind, const Operands& operands) {
+  void produce_standard(NodeId id, StepKind kind, Operands operands) {
     release_operands(id);
     values_[id].standard = wide_.take();
     add(kind, values_[id].standard, operands);
   }
-  void produce_montgomery(NodeId id, StepKind kind, const Operands& operands) {
+  void produce_montgomery(NodeId id, StepKind kind, Operands operands) {
     release_operands(id);
     values_[id].montgomery = wide_.take();
     add(kind, values_[id].montgomery, operands);
@@ -346,9 +355,9 @@ class Emitter {
       case FieldOperator::negate:
         if (fits) return produce_small(id, StepKind::subtract, {small_constant(0), small(a)});
         if (prefer_standard(a, a)) {
-          return produce_standard(id, StepKind::wide_subtract, {wide_constant({}), standard(a)});
+          return produce_standard(id, StepKind::wide_subtract, {wide_zero_, standard(a)});
         }
-        return produce_montgomery(id, StepKind::wide_subtract, {wide_constant({}), montgomery(a)});
+        return produce_montgomery(id, StepKind::wide_subtract, {wide_zero_, montgomery(a)});
       case FieldOperator::multiply:
         if (fits) return produce_small(id, StepKind::multiply, {small(a), small(b)});
         if (is_bit(a)) return emit_product_with_bit(id, a, b);
@@ -390,7 +399,7 @@ class Emitter {
   }
 
   void emit_product_with_bit(NodeId id, NodeId bit, NodeId other) {
-    const std::uint32_t condition = small(bit), zero = wide_constant({});
+    const std::uint32_t condition = small(bit), zero = wide_zero_;
     if (prefer_standard(other, other))
       return produce_standard(id, StepKind::wide_select, {standard(other), zero, condition});
     produce_montgomery(id, StepKind::wide_select, {montgomery(other), zero, condition});
@@ -409,7 +418,7 @@ class Emitter {
       std::uint32_t by = standard(node.b);
       if (!left) {
         const std::uint32_t opposite = wide_.take();
-        add(StepKind::wide_subtract, opposite, {wide_constant({}), by});
+        add(StepKind::wide_subtract, opposite, {wide_zero_, by});
         by = opposite;
       }
       produce_standard(id, StepKind::wide_shift, {standard(node.a), by});
@@ -476,18 +485,20 @@ class Emitter {
     steps_.small_places = small_constants + small_.count();
     steps_.wide_places = input_count_ + wide_constants + wide_.count();
     const auto numbered = [&](std::uint32_t place, Use use) {
-      const bool constant = (place & kConstant) != 0;
-      if (use == Use::small) return constant ? place & ~kConstant : place + small_constants;
-      if (use != Use::wide) return place;
-      if ((place & kInput) != 0) return place & ~kInput;
-      return input_count_ + (constant ? place & ~kConstant : place + wide_constants);
+      const bool is_wide = use == Use::wide;
+      const std::uint32_t constants = is_wide ? input_count_ : 0;
+      const std::uint32_t others = is_wide ? input_count_ + wide_constants : small_constants;
+      const std::uint32_t first = (place & kInput) != 0      ? 0 - kInput
+                                  : (place & kConstant) != 0 ? constants - kConstant
+                                                             : others;
+      return place + (is_wide || use == Use::small ? first : 0);
     };
     for (Step& step : steps_.steps) {
-      const Uses uses = uses_of(static_cast<StepKind>(step.kind));
+      const Uses& uses = kUses[step.kind];
       step.to = numbered(step.to, uses.to);
       step.a = numbered(step.a, uses.a);
       step.b = numbered(step.b, uses.b);
-      step.c = numbered(step.c, uses.c) & 0xffffff;
+      if (uses.c == Use::small) step.c = numbered(step.c, uses.c) & 0xffffff;
     }
   }
 
@@ -495,11 +506,12 @@ class Emitter {
   const Unrolled& unrolled_;
   const std::span<const Node> nodes_;
   std::vector<Value> values_;
+  std::vector<NodeId> ends_;  // The nodes that are written, and then those that are checked.
   PlaceAllocator small_, wide_;
-  std::map<std::int64_t, std::size_t> small_constants_;
-  std::map<Uint256, std::size_t> wide_constants_;
+  std::unordered_map<std::int64_t, std::size_t> small_constants_;
   std::uint32_t input_count_ = 0;
   Steps steps_;
+  const std::uint32_t wide_zero_ = wide_constant({});
 };
 
 }  // namespace
@@ -522,7 +534,7 @@ bool Steps::is_valid() const {
       case Use::wide:
         return wide_places;
       case Use::wire:
-        return witness_size;
+        return witness_size + logged_count();
       case Use::number:
         return kFieldBits;
     }
@@ -533,8 +545,8 @@ bool Steps::is_valid() const {
     std::uint64_t to, a, b, c;
   };
   std::vector<Ends> ends_by_kind(256);
-  for (std::size_t kind = 0; kind <= static_cast<std::size_t>(StepKind::check); ++kind) {
-    const Uses uses = uses_of(static_cast<StepKind>(kind));
+  for (std::size_t kind = 0; kind < kUses.size(); ++kind) {
+    const Uses uses = kUses[kind];
     ends_by_kind[kind] = {end_of(uses.to), end_of(uses.a), end_of(uses.b), end_of(uses.c)};
   }
   return std::ranges::all_of(steps, [&](const Step& step) {
@@ -545,11 +557,10 @@ bool Steps::is_valid() const {
 
 base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> inputs) {
   ZKP_TRY(Steps steps, Emitter(unrolled, inputs).run());
-  steps.omits_logs = unrolled.logs;
+  steps.log_texts = unrolled.log_texts;
+  steps.place_of_guess = unrolled.place_of_guess;
   steps.guesses_paths = unrolled.guesses_paths;
-  if (!unrolled.guesses_paths) {
-    steps.ranges = std::make_shared<const WireRanges>(ranges_of_wires(unrolled));
-  }
+  steps.ranges = std::make_shared<const WireRanges>(ranges_of_wires(unrolled));
   return steps;
 }
 

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "base/size.h"
 #include "prover/circom/witness/machine/integer_operators.h"
-#include "prover/circom/witness/unrolled/contents.h"
+#include "prover/circom/witness/machine/machine.h"
+#include "prover/circom/witness/unrolled/symbolic_memory.h"
 
 namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 namespace {
@@ -15,46 +15,28 @@ using base::Error;
 using base::ErrorCode;
 
 constexpr std::size_t kMaxRegisters = 1 << 20;
-constexpr std::uint64_t kInstructionsBetweenChecks = 1 << 14;
+constexpr std::int64_t kInstructionsBetweenChecks = 1 << 14;
 constexpr std::uint64_t kMaxMemoryBytes = std::uint64_t{1} << 30;
 constexpr std::size_t kMaxVersions = 10'000'000;  // A version takes 24 or 32 bytes.
-constexpr std::uint32_t kMaxAlternatives = 256;   // The maximum size of a Choice.
 constexpr std::size_t kMaxGuessedTurns = 10'000;  // A wrong guess can keep a loop running forever.
-constexpr std::size_t kWordBytes = 4;
 
-Error cannot_unroll(std::string_view reason) {
-  return {ErrorCode::failed_precondition, std::string(reason)};
+bool calls(const Instruction& i, Import import) {
+  return i.kind == Kind::call_import && static_cast<Import>(i.detail) == import;
 }
-Error out_of_bounds() { return cannot_unroll("a memory access is out of bounds"); }
-Error unknown_index() { return cannot_unroll("an index or a size depends on an input"); }
-
-bool writes_text(const Instruction& i) {
-  return i.kind == Kind::call_import &&
-         static_cast<Import>(i.detail) == Import::write_buffer_message;
-}
-
-// A field element that a program reads or writes. It is either a known value or a node.
-struct Operand {
-  std::optional<Element> known;
-  NodeId node = 0;
-};
 
 // The symbolic interpreter. It executes one path at a time, and suspends the other half of each
-// branch until execution reaches the branch's target, where the two are joined again.
+// branch until execution reaches the branch's target, where the two are joined again. Between
+// such branches, it leaves most instructions to the ordinary interpreter's shortcuts.
 class Unroller {
  public:
-  Unroller(const Image& image, const UnrollLimits& limits, base::Pages memory, base::Pages marks)
+  Unroller(const Image& image, const UnrollLimits& limits, base::Pages memory)
       : image_(image),
         code_(image.code),
         limits_(limits),
-        memory_(std::move(memory)),
-        marks_(std::move(marks)),
-        memory_bytes_(image.memory_pages * Module::kPageBytes),
-        registers_(kMaxRegisters),
-        register_marks_(kMaxRegisters) {
-    for (const DataSegment& segment : image.data) {
-      std::ranges::copy(segment.bytes, memory_.data() + segment.address);
-    }
+        memory_(image, std::move(memory), graph_, paths_, path_) {
+    // Most signals are copies, and the others take a few nodes each.
+    const std::size_t signals = image.signals ? image.signals->count : 0;
+    graph_.reserve(std::min(limits.nodes, 2 * signals + 8 * std::size_t{image.witness_size}));
   }
 
   base::Result<Unrolled> run(std::span<const Signal> inputs) {
@@ -70,20 +52,24 @@ class Unroller {
       }
     }
     setting_input_.reset();
-    Unrolled unrolled;
+    unrolled_.wires.reserve(image_.witness_size);
     for (std::uint32_t wire = 0; wire < image_.witness_size; ++wire) {
       ZKP_CHECK(read_wire(wire));
-      unrolled.wires.push_back(wire_);
     }
     ZKP_CHECK(check_limits());
-    unrolled.checks = std::move(checks_);
-    unrolled.logs = logs_;
-    // A message that was taken for that of an assertion may be the text of a log().
-    unrolled.guesses_paths =
-        guesses_paths_ ||
-        (has_met_message_ && std::ranges::any_of(code_.instructions, writes_text));
-    unrolled.graph = std::move(graph_);
-    return unrolled;
+    return std::move(unrolled_);
+  }
+
+  // Returns the words that say which part of the circuit's source is running.
+  [[nodiscard]] std::string place_in_source() const {
+    std::string place;
+    for (const Frame& frame : frames_) {
+      if (image_.is_template(frame.function))
+        place = " in the template " + image_.source_name(frame.function);
+    }
+    if (place.empty() || image_.is_template(frames_.back().function)) return place;
+    return fmt::format(" in the function {}, called{}", image_.source_name(frames_.back().function),
+                       place);
   }
 
  private:
@@ -93,10 +79,11 @@ class Unroller {
     PathId path;
   };
   struct Frame {
-    std::uint32_t return_position;
+    std::uint32_t function, return_position;
     std::size_t registers;                 // The index of the function's first register.
     PathId entry_path;                     // The path on which the function was called.
     std::vector<SuspendedPath> suspended;  // The list is sorted, with the lowest position last.
+    bool has_versions = false;             // Whether any of its registers may have a mark.
   };
 
   // --- the program's interface -------------------------------------------------------------------
@@ -104,15 +91,15 @@ class Unroller {
   base::Status set_input(const DeclaredInput& input, std::uint32_t index, std::uint32_t value) {
     if (image_.compiler == Compiler::circom_05) {
       path_ = Paths::kAlways;
-      ZKP_CHECK(write_element(image_.buffer_address, operand_of(graph_.input(value))));
+      ZKP_CHECK(
+          memory_.write_element(image_.buffer_address, memory_.element_of(graph_.input(value))));
       return call(image_.set_input, {0, 0, input.signal + index, image_.buffer_address});
     }
     // A circom 2 program copies an input from its buffer to the signal, unless the input fits into
     // 32 bits. So the buffer gets a larger number, and step_field() copies the node instead.
-    constexpr Uint256 kLong = {0, 1, 0, 0};
-    const std::uint64_t address = image_.buffer_address;
-    if (address + sizeof(kLong) > memory_bytes_) return out_of_bounds();
-    std::memcpy(memory_.data() + address, kLong.data(), sizeof(kLong));
+    path_ = Paths::kAlways;
+    ZKP_CHECK(memory_.write_element(image_.buffer_address - offsetof(Element, limbs),
+                                    Element::from_standard({0, 1, 0, 0})));
     setting_input_ = value;
     ZKP_CHECK(call(image_.set_input, {static_cast<std::uint32_t>(input.name_hash >> 32),
                                       static_cast<std::uint32_t>(input.name_hash), index}));
@@ -120,14 +107,20 @@ class Unroller {
     return {};
   }
 
-  // Sets `wire_` to the node of this wire.
+  // Appends the node of this wire to the result.
   base::Status read_wire(std::uint32_t wire) {
+    if (--budget_ < 0) ZKP_CHECK(check_limits());
+    if (image_.wires_are_signals) {
+      path_ = Paths::kAlways;
+      const auto label =
+          base::load_le<std::uint32_t>(&memory_.bytes()[image_.signals->labels_address + 4 * wire]);
+      return finish_wire({.value = image_.signals->address_of(label)});
+    }
     reading_wire_ = image_.compiler == Compiler::circom_2;
     ZKP_CHECK(call(image_.get_witness, {wire}));
     if (reading_wire_) return cannot_unroll("the program returns its witness in another way");
     if (image_.compiler == Compiler::circom_2) return {};
-    ZKP_TRY(const Operand operand, read_element(result_));
-    return finish_wire(operand);
+    return finish_wire(result_);
   }
 
   [[nodiscard]] bool is_buffer(const HeldInteger& address) const {
@@ -141,25 +134,55 @@ class Unroller {
   base::Status call(std::uint32_t function, std::initializer_list<std::uint32_t> arguments) {
     frames_.clear();
     path_ = Paths::kAlways;
+    make_room_for(arguments.size() + 1);
     std::ranges::copy(arguments, registers_.begin() + 1);
     std::fill_n(register_marks_.begin(), arguments.size() + 1, 0);
     ZKP_CHECK(enter(function, 0, 0));
     while (!frames_.empty()) {
-      if (--budget_ == 0 || paths_.is_exhausted()) ZKP_CHECK(check_limits());
       join_suspended();
+      // The outermost function takes an input or returns a wire, which step_field() must see.
+      if (code_.instructions[next_].shortcut != 0 && is_plain() && frames_.size() > 1) {
+        const Instruction* const first = code_.instructions.data();
+        next_ = static_cast<std::uint32_t>(run_shortcuts(code_, first + next_,
+                                                         &registers_[frames_.back().registers],
+                                                         memory_.bytes(), budget_, &memory_) -
+                                           first);
+      }
+      if (--budget_ < 0 || paths_.is_exhausted()) ZKP_CHECK(check_limits());
       ZKP_CHECK(step());
     }
     return {};
   }
 
+  [[nodiscard]] bool is_on_single_path() const {
+    const Frame& frame = frames_.back();
+    return path_ == Paths::kAlways && frame.entry_path == Paths::kAlways && frame.suspended.empty();
+  }
+  // Returns whether the registers and the memory are what the ordinary interpreter would have, apart
+  // from symbols.
+  [[nodiscard]] bool is_plain() const {
+    return is_on_single_path() && !frames_.back().has_versions && memory_.is_settled();
+  }
+
+  void make_room_for(std::size_t register_count) {
+    if (register_count <= registers_.size()) return;
+    registers_.resize(2 * register_count);
+    register_marks_.resize(registers_.size());
+  }
+
   base::Status check_limits() {
+    instructions_ += static_cast<std::uint64_t>(kInstructionsBetweenChecks - budget_);
     budget_ = kInstructionsBetweenChecks;
-    instructions_ += budget_;
     if (limits_.stop.stop_requested()) return Error{ErrorCode::cancelled, "cancelled"};
-    if (instructions_ > limits_.instructions || graph_.nodes().size() > limits_.nodes ||
-        paths_.is_exhausted() ||
-        integers_.count() + elements_.count() + choices_.size() > kMaxVersions ||
-        memory_bytes_ > kMaxMemoryBytes) {
+    if (std::chrono::steady_clock::now() > deadline_) {
+      return Error{
+          ErrorCode::deadline_exceeded,
+          fmt::format("the circuit's program was not unrolled within {} ms", limits_.time.count())};
+    }
+    if (instructions_ > limits_.instructions ||
+        graph_.nodes().size() + unrolled_.log_texts.size() > limits_.nodes ||
+        paths_.is_exhausted() || integers_.count() + memory_.version_count() > kMaxVersions ||
+        memory_.bytes().size() > kMaxMemoryBytes) {
       return Error{ErrorCode::too_large, "it does too much to be unrolled"};
     }
     return {};
@@ -170,14 +193,20 @@ class Unroller {
     if (registers + callee.registers > kMaxRegisters) {
       return Error{ErrorCode::too_large, "its calls are nested too deeply"};
     }
-    const std::size_t locals = registers + 1 + callee.type.parameters;
-    const std::size_t count = callee.locals - callee.type.parameters;
-    std::fill_n(registers_.begin() + static_cast<std::ptrdiff_t>(locals), count, 0);
-    std::fill_n(register_marks_.begin() + static_cast<std::ptrdiff_t>(locals), count, 0);
-    frames_.push_back({.return_position = return_position,
-                       .registers = registers,
-                       .entry_path = path_,
-                       .suspended = {}});
+    make_room_for(registers + callee.registers);
+    const std::span values = std::span(registers_).subspan(registers, callee.registers);
+    const std::span marks = std::span(register_marks_).subspan(registers, callee.registers);
+    const std::size_t parameters = callee.type.parameters;
+    std::ranges::fill(values.subspan(1 + parameters, callee.locals - parameters), 0);
+    std::ranges::fill(marks.subspan(1 + parameters), 0);
+    if (path_ == Paths::kAlways) values[0] = marks[0] = 0;  // Shortcuts read register 0.
+    frames_.push_back(
+        {.function = function,
+         .return_position = return_position,
+         .registers = registers,
+         .entry_path = path_,
+         .suspended = {},
+         .has_versions = std::ranges::any_of(marks.subspan(1, parameters), std::identity())});
     next_ = callee.start;
     return {};
   }
@@ -217,7 +246,7 @@ class Unroller {
   base::Status exclude(PathId path) {
     const NodeId taken = paths_.condition(path, Paths::kAlways);
     if (graph_.constant_of(taken)) return cannot_unroll("an assertion always fails");
-    checks_.push_back(graph_.opposite(taken));
+    unrolled_.checks.push_back(graph_.opposite(taken));
     paths_.exclude(path);
     return {};
   }
@@ -248,7 +277,8 @@ class Unroller {
       if (!guess || (*guess != if_true && ++guessed_turns_ > kMaxGuessedTurns)) {
         return cannot_unroll("how often a loop runs depends on an input");
       }
-      guesses_paths_ = true;
+      if (!unrolled_.guesses_paths) unrolled_.place_of_guess = place_in_source();
+      unrolled_.guesses_paths = true;
       const bool leaves = *guess == if_true;
       ZKP_CHECK(exclude(leaves ? without : with));
       path_ = paths_.simplified(path_);
@@ -306,11 +336,26 @@ class Unroller {
     } else if (!known || register_marks_[place] != 0 || registers_[place] != value.value) {
       register_marks_[place] = integers_.add(register_marks_[place], path_, value);
     }
+    if (register_marks_[place] != 0) frames_.back().has_versions = true;
   }
 
-  // Merges the values of two paths. If they differ, the result depends on inputs and is unknown.
-  static HeldInteger same_or_unknown(PathId /*path*/, const HeldInteger& a, const HeldInteger& b) {
-    return a == b ? a : HeldInteger{.kind = HeldInteger::Kind::unknown};
+  // Forgets the versions that no longer matter, so that shortcuts can take over again. `top` is the
+  // register that a jump has just taken from the stack. REQUIRES: is_on_single_path() is true.
+  void settle(std::uint16_t top) {
+    memory_.settle();
+    Frame& frame = frames_.back();
+    if (!std::exchange(frame.has_versions, false)) return;
+    const Function& function = code_.functions[frame.function];
+    const std::uint16_t end = top > function.locals ? top : function.registers;
+    for (std::uint16_t reg = 1; reg < function.registers; ++reg) {
+      if (register_marks_[frame.registers + reg] == 0) continue;
+      const HeldInteger value = reg < end ? read_register(reg) : HeldInteger{};
+      if (value.kind == HeldInteger::Kind::known) {
+        write_register(reg, value);
+      } else {
+        frame.has_versions = true;
+      }
+    }
   }
 
   [[nodiscard]] HeldInteger value(const Instruction& i, std::size_t operand) const {
@@ -327,149 +372,6 @@ class Unroller {
     const HeldInteger integer = value(i, operand);
     if (integer.kind != HeldInteger::Kind::known) return unknown_index();
     return static_cast<std::uint32_t>(integer.value);
-  }
-
-  // --- memory ------------------------------------------------------------------------------------
-
-  // Each word of the memory has a mark, and a field element uses the mark of its first word. The
-  // mark is 0 if the bytes are known on all paths. Otherwise it is the index of a version in
-  // integers_, unless one of the following bits is set.
-  static constexpr std::uint32_t kNode = 0x80000000;      // The mark is a node, valid on all paths.
-  static constexpr std::uint32_t kElements = 0x40000000;  // The mark is an index in elements_.
-
-  std::uint32_t& mark_at(std::uint64_t address) const {
-    return reinterpret_cast<std::uint32_t*>(marks_.data())[address / kWordBytes];
-  }
-  [[nodiscard]] Element& bytes_at(std::uint64_t address) const {
-    return reinterpret_cast<Element&>(memory_.data()[address]);
-  }
-
-  [[nodiscard]] base::Status check_element(std::uint64_t address) const {
-    if (address + Element::kBytes > memory_bytes_) return out_of_bounds();
-    if (address % kWordBytes != 0) return cannot_unroll("a field element is not aligned");
-    return {};
-  }
-
-  base::Result<Operand> read_element(std::uint32_t address) {
-    ZKP_CHECK(check_element(address));
-    std::uint32_t& mark = mark_at(address);
-    if (mark == 0) return Operand{.known = bytes_at(address)};
-    if ((mark & kNode) != 0) return Operand{.node = mark & ~kNode};
-    if ((mark & kElements) == 0) return cannot_unroll("an integer is read as a field element");
-    const NodeId node = elements_.read(
-        mark & ~kElements, path_, [&] { return graph_.constant(bytes_at(address).standard()); },
-        [&](PathId path, NodeId a, NodeId b) {
-          return a == b ? a : graph_.select(paths_.condition(path, path_), a, b);
-        });
-    if (const auto known = graph_.constant_of(node)) {
-      return Operand{.known = Element::from_standard(*known)};
-    }
-    if (path_ == Paths::kAlways) mark = kNode | node;
-    return Operand{.node = node};
-  }
-
-  // Reads the element at `offset` bytes after an address that is known or a choice.
-  base::Result<Operand> read_element(const HeldInteger& address, std::uint32_t offset = 0) {
-    if (address.kind == HeldInteger::Kind::known) {
-      return read_element(static_cast<std::uint32_t>(address.value) + offset);
-    }
-    if (address.kind != HeldInteger::Kind::choice) return unknown_index();
-    const Choice& choice = choices_[base::to_size(address.value)];
-    ZKP_TRY(const Operand a, read_element(choice.a, offset));
-    ZKP_TRY(const Operand b, read_element(choice.b, offset));
-    const NodeId condition = paths_.condition(choice.path, choice.within);
-    return operand_of(graph_.select(condition, node_of(a), node_of(b)));
-  }
-
-  base::Status write_element(std::uint32_t address, const Operand& value) {
-    ZKP_CHECK(check_element(address));
-    std::uint32_t& mark = mark_at(address);
-    if (path_ == Paths::kAlways) {
-      if (value.known) bytes_at(address) = *value.known;
-      mark = value.known ? 0 : kNode | value.node;
-      return {};
-    }
-    std::uint32_t newest = 0;
-    if ((mark & kNode) != 0) {
-      newest = elements_.add(0, Paths::kAlways, mark & ~kNode);
-    } else if ((mark & kElements) != 0) {
-      newest = mark & ~kElements;
-    }
-    mark = kElements | elements_.add(newest, path_, node_of(value));
-    return {};
-  }
-
-  NodeId node_of(const Operand& operand) {
-    return operand.known ? graph_.constant(operand.known->standard()) : operand.node;
-  }
-
-  [[nodiscard]] Operand operand_of(NodeId node) const {
-    if (const auto known = graph_.constant_of(node))
-      return {.known = Element::from_standard(*known)};
-    return {.known = std::nullopt, .node = node};
-  }
-
-  // Returns an integer that is `a` on `path`, and otherwise `b`.
-  HeldInteger choose(PathId path, const HeldInteger& a, const HeldInteger& b) {
-    const auto size_of = [&](const HeldInteger& integer) {
-      if (integer.kind == HeldInteger::Kind::choice)
-        return choices_[base::to_size(integer.value)].size;
-      return integer.kind == HeldInteger::Kind::known ? 1 : kMaxAlternatives;
-    };
-    const std::uint32_t size = size_of(a) + size_of(b);
-    if (a == b || size > kMaxAlternatives) return same_or_unknown(path, a, b);
-    choices_.push_back({.path = path, .within = path_, .a = a, .b = b, .size = size});
-    return {.kind = HeldInteger::Kind::choice, .value = choices_.size() - 1};
-  }
-
-  // Loads an integer. Only aligned 32-bit words can have different values on different paths.
-  base::Result<HeldInteger> read_integer(std::uint8_t opcode, std::uint64_t address) {
-    const std::size_t size = size_of_access(opcode);
-    if (address + size > memory_bytes_) return out_of_bounds();
-    if (size == kWordBytes && address % kWordBytes == 0) {
-      const std::uint32_t mark = mark_at(address);
-      if (mark != 0 && (mark & (kNode | kElements)) == 0) {
-        return integers_.read(
-            mark, path_,
-            [&] { return HeldInteger{.value = load(opcode, memory_.data() + address)}; },
-            [&](PathId path, const HeldInteger& a, const HeldInteger& b) {
-              return choose(path, a, b);
-            });
-      }
-    }
-    for (std::uint64_t at = address / kWordBytes * kWordBytes; at < address + size;
-         at += kWordBytes) {
-      if (mark_at(at) != 0) return HeldInteger{.kind = HeldInteger::Kind::unknown};
-    }
-    return HeldInteger{.value = load(opcode, memory_.data() + address)};
-  }
-
-  base::Status write_integer(std::uint8_t opcode, std::uint64_t address, const HeldInteger& value) {
-    const std::size_t size = size_of_access(opcode);
-    if (address + size > memory_bytes_) return out_of_bounds();
-    const bool known = value.kind == HeldInteger::Kind::known;
-    if (path_ == Paths::kAlways && known) {
-      std::memcpy(memory_.data() + address, &value.value, size);
-      for (std::uint64_t at = address / kWordBytes * kWordBytes; at < address + size;
-           at += kWordBytes) {
-        mark_at(at) = 0;
-      }
-      return {};
-    }
-    if (size != kWordBytes || address % kWordBytes != 0) {
-      // In a program without function names, such a store begins a failed assertion's message.
-      if (known && size == 1) {
-        has_met_message_ = true;
-        return abandon_path();
-      }
-      return cannot_unroll("it stores a part of a number that depends on an input");
-    }
-    const HeldInteger word{.kind = value.kind,
-                           .value = known ? static_cast<std::uint32_t>(value.value) : value.value};
-    std::uint32_t& mark = mark_at(address);
-    const std::uint32_t newest = (mark & (kNode | kElements)) != 0 ? 0 : mark;
-    mark = integers_.add(newest, path_, word);
-    return {};
   }
 
   // --- instructions ------------------------------------------------------------------------------
@@ -495,16 +397,17 @@ class Unroller {
       }
       case Kind::load: {
         ZKP_TRY(const std::uint32_t address, known_value(i, 0));
-        ZKP_TRY(const HeldInteger loaded, read_integer(i.detail, std::uint64_t{address} + target));
+        ZKP_TRY(const HeldInteger loaded,
+                memory_.read_integer(i.detail, std::uint64_t{address} + target));
         write_register(i.to, loaded);
         return {};
       }
       case Kind::store: {
         ZKP_TRY(const std::uint32_t address, known_value(i, 0));
-        return write_integer(i.detail, std::uint64_t{address} + target, value(i, 1));
+        return step_store(i, std::uint64_t{address} + target);
       }
       case Kind::memory_size:
-        write_register(i.to, {.value = memory_bytes_ / Module::kPageBytes});
+        write_register(i.to, {.value = memory_.bytes().size() / Module::kPageBytes});
         return {};
       case Kind::memory_grow:
         return grow_memory(i);
@@ -515,8 +418,7 @@ class Unroller {
       case Kind::jump_unless:
         return step_jump(i, target);
       case Kind::call:
-        if (code_.functions[target].prepares_message) return {};
-        return enter(target, frames_.back().registers + i.to, next_);
+        return step_call(i, target);
       case Kind::call_indirect: {
         ZKP_TRY(const std::uint32_t position, known_value(i, 0));
         const std::uint32_t callee =
@@ -545,6 +447,23 @@ class Unroller {
     }
   }
 
+  base::Status step_call(const Instruction& i, std::uint32_t function) {
+    const Instruction& after = code_.instructions[next_];
+    if (calls(after, Import::write_buffer_message)) {
+      ++next_;
+      return log_text(function, read_register(i.to + 1));
+    }
+    if (code_.functions[function].prepares_message || calls(after, Import::print_error_message))
+      return {};
+    const std::size_t first = frames_.back().registers + i.to;
+    if (image_.lookups && Lookups::includes(function) && is_plain() &&
+        image_.lookups->run(function, std::span<const std::uint64_t, 3>(&registers_[first + 1], 3),
+                            memory_.bytes())) {
+      return {};
+    }
+    return enter(function, first, next_);
+  }
+
   base::Status step_import(const Instruction& i) {
     switch (static_cast<Import>(i.detail)) {
       case Import::exception_handler:
@@ -558,12 +477,61 @@ class Unroller {
         if (path_ == Paths::kAlways) failed_checks_ = after;
         return {};
       }
+      case Import::show_shared_memory:
+        return log_number({.value = image_.buffer_address - offsetof(Element, limbs)});
+      case Import::log:
+        return log_number(value(i, 0));
+      case Import::write_buffer_message:
+        return log_line_feed();
       case Import::ignored:
-        return {};
-      default:
-        logs_ = true;
-        return {};
+        break;
     }
+    return {};
+  }
+
+  void add_to_log(std::string_view text, NodeId number) {
+    unrolled_.logged.insert(unrolled_.logged.end(),
+                            {paths_.condition(path_, Paths::kAlways), number});
+    unrolled_.log_texts.append(text).push_back('\0');
+  }
+
+  base::Status log_number(const HeldInteger& address) {
+    ZKP_TRY(const Element number, memory_.read_element(address));
+    add_to_log("", memory_.node_of(number));
+    if (!image_.logs_texts) add_to_log("\n", graph_.constant(0));
+    return {};
+  }
+
+  // `function` prepares the text with this number.
+  base::Status log_text(std::uint32_t function, const HeldInteger& number) {
+    if (code_.functions[function].type.parameters != 1 || number.kind != HeldInteger::Kind::known)
+      return cannot_unroll("it logs a text in an unusual way");
+    if (!text_machine_) {
+      ZKP_TRY(text_machine_, Machine::start(image_, text_options_));
+    }
+    ZKP_TRY(const std::string text,
+            text_machine_->text_of(function, static_cast<std::uint32_t>(number.value)));
+    if (!text.empty()) add_to_log(text, graph_.constant(0));
+    return {};
+  }
+
+  // circom ends a line without a call: it stores the line feed, and then resets the text's position.
+  base::Status log_line_feed() {
+    const Instruction& store = code_.instructions[std::max(next_, 3U) - 3];
+    if (store.kind != Kind::store || store.registers[1] != 0 || store.offsets[1] != '\n')
+      return cannot_unroll("it logs a text in an unusual way");
+    add_to_log("\n", graph_.constant(0));
+    return {};
+  }
+
+  base::Status step_store(const Instruction& i, std::uint64_t address) {
+    const HeldInteger stored = value(i, 1);
+    // In an old program without function names, such a store begins a failed assertion's message.
+    if (path_ != Paths::kAlways && size_of_access(i.detail) == 1 &&
+        stored.kind == HeldInteger::Kind::known) {
+      return abandon_path();
+    }
+    return memory_.write_integer(i.detail, address, stored);
   }
 
   base::Status step_integer(const Instruction& i) {
@@ -586,6 +554,7 @@ class Unroller {
 
   base::Status step_jump(const Instruction& i, std::uint32_t target) {
     const HeldInteger condition = value(i, 0);
+    if (is_on_single_path()) settle(i.registers[0]);
     const bool if_true = i.kind == Kind::jump_if;
     const auto node = static_cast<NodeId>(condition.value);
     switch (condition.kind) {
@@ -605,18 +574,16 @@ class Unroller {
 
   base::Status grow_memory(const Instruction& i) {
     ZKP_TRY(const std::uint32_t more, known_value(i, 0));
-    const std::uint64_t pages = memory_bytes_ / Module::kPageBytes;
+    const std::uint64_t pages = memory_.bytes().size() / Module::kPageBytes;
     if (pages + more > image_.max_memory_pages) return abandon_path();
-    memory_bytes_ = (pages + more) * Module::kPageBytes;
-    memory_.grow(memory_bytes_);
-    marks_.grow(memory_bytes_);
+    memory_.grow((pages + more) * Module::kPageBytes);
     write_register(i.to, {.value = pages});
     return {};
   }
 
   base::Status step_field(const Instruction& i) {
     if (i.kind == Kind::field_is_true || i.kind == Kind::field_to_integer) {
-      ZKP_TRY(const Operand operand, read_element(value(i, 0)));
+      ZKP_TRY(const Element operand, memory_.read_element(value(i, 0)));
       write_register(i.to, integer_of(operand, i.kind));
       return {};
     }
@@ -626,70 +593,67 @@ class Unroller {
         return step_operator(i, first);
       case Kind::field_copy: {
         const HeldInteger from = value(i, 1);
-        ZKP_TRY(const Operand operand, read_element(from));
-        if (frames_.size() == 1) {
-          if (reading_wire_) return finish_wire(operand);
-          if (setting_input_ && is_buffer(from)) {
-            const NodeId input = graph_.input(*std::exchange(setting_input_, std::nullopt));
-            return write_element(first, {.known = std::nullopt, .node = input});
-          }
+        if (frames_.size() == 1 && reading_wire_) return finish_wire(from);
+        if (frames_.size() == 1 && setting_input_ && is_buffer(from)) {
+          const NodeId input = graph_.input(*std::exchange(setting_input_, std::nullopt));
+          return memory_.write_element(first, memory_.element_of(input));
         }
-        return write_element(first, operand);
+        ZKP_TRY(const Element operand, memory_.read_element(from));
+        return memory_.write_element(first, operand);
       }
       case Kind::field_copy_many: {
         const HeldInteger from = value(i, 1);
         ZKP_TRY(const std::uint32_t count, known_value(i, 2));
         for (std::uint32_t k = 0; k < count; ++k) {
-          if (--budget_ == 0) ZKP_CHECK(check_limits());
+          if (--budget_ < 0) ZKP_CHECK(check_limits());
           const auto offset = static_cast<std::uint32_t>(k * Element::kBytes);
-          ZKP_TRY(const Operand operand, read_element(from, offset));
-          ZKP_CHECK(write_element(first + offset, operand));
+          ZKP_TRY(const Element operand, memory_.read_element(from, offset));
+          ZKP_CHECK(memory_.write_element(first + offset, operand));
         }
         return {};
       }
-      default: {                                               // The kind is Kind::field_to_limbs.
+      default:                                                 // The kind is Kind::field_to_limbs.
         if (!reading_wire_ || frames_.size() != 1) return {};  // The value stays the same.
-        ZKP_TRY(const Operand operand, read_element(first));
-        return finish_wire(operand);
-      }
+        return finish_wire({.value = first});
     }
   }
 
-  base::Status finish_wire(const Operand& operand) {
-    wire_ = node_of(operand);
+  base::Status finish_wire(const HeldInteger& address) {
+    ZKP_TRY(const Element wire, memory_.read_element(address));
+    unrolled_.wires.push_back(memory_.node_of(wire));
     reading_wire_ = false;
     frames_.clear();
     return {};
   }
 
-  HeldInteger integer_of(const Operand& operand, Kind kind) {
+  HeldInteger integer_of(const Element& operand, Kind kind) {
     if (kind == Kind::field_to_integer) {
-      if (operand.known) return {.value = operand.known->to_integer()};
-      return {.kind = HeldInteger::Kind::unknown};
+      if (operand.is_symbol()) return {.kind = HeldInteger::Kind::unknown};
+      return {.value = operand.to_integer()};
     }
-    if (operand.known) return {.value = operand.known->is_true() ? 1U : 0U};
-    const NodeId truth = graph_.truth(operand.node);
+    if (!operand.is_symbol()) return {.value = operand.is_true() ? 1U : 0U};
+    const NodeId truth = graph_.truth(memory_.node_of(operand));
     if (const auto known = graph_.constant_of(truth)) return {.value = (*known)[0]};
     return {.kind = HeldInteger::Kind::truth, .value = truth};
   }
 
   base::Status step_operator(const Instruction& i, std::uint32_t to) {
     const auto op = static_cast<FieldOperator>(i.detail);
-    ZKP_TRY(const Operand a, read_element(value(i, 1)));
-    Operand b = a;
+    ZKP_TRY(const Element a, memory_.read_element(value(i, 1)));
+    Element b = a;
     if (!is_unary(op)) {
-      ZKP_TRY(b, read_element(value(i, 2)));
+      ZKP_TRY(b, memory_.read_element(value(i, 2)));
     }
-    if (a.known && b.known) {
+    if (!a.is_symbol() && !b.is_symbol()) {
       Element result;
-      if (!apply(op, *a.known, *b.known, result)) return abandon_path();
-      return write_element(to, {.known = result});
+      if (!apply(op, a, b, result)) return abandon_path();
+      return memory_.write_element(to, result);
     }
-    const NodeId node_b = node_of(b);
+    const NodeId node_a = memory_.node_of(a), node_b = memory_.node_of(b);
     if (op == FieldOperator::integer_divide || op == FieldOperator::modulo) {
       ZKP_CHECK(check_divisor(node_b));
     }
-    return write_element(to, operand_of(graph_.operation(op, node_of(a), node_b)));
+    return memory_.write_element(to, memory_.element_of(graph_.operation(op, node_a, node_b)));
   }
 
   // Adds a check that the divisor is not 0 on the current path, because the program would trap.
@@ -701,41 +665,39 @@ class Unroller {
     if (const auto known = graph_.constant_of(valid)) {
       return *known == Uint256{} ? cannot_unroll("it always divides by zero") : base::Status{};
     }
-    checks_.push_back(valid);
+    unrolled_.checks.push_back(valid);
     return {};
   }
 
   const Image& image_;
   const Code& code_;
   const UnrollLimits& limits_;
-  Graph graph_;
+  const std::chrono::steady_clock::time_point deadline_ =
+      std::chrono::steady_clock::now() + limits_.time;
+  Unrolled unrolled_;
+  Graph& graph_ = unrolled_.graph;
   Paths paths_{graph_, limits_.stop};
-  std::vector<NodeId> checks_;
+  PathId path_ = Paths::kAlways;
 
-  base::Pages memory_;
-  base::Pages marks_;
-  std::uint64_t memory_bytes_;
+  SymbolicMemory memory_;
   std::vector<std::uint64_t> registers_;
   // For each register, the index of its newest version in integers_, or 0 if its value is known.
   std::vector<std::uint32_t> register_marks_;
   Versions<HeldInteger> integers_{paths_};
-  Versions<NodeId> elements_{paths_};
-  std::vector<Choice> choices_;
-  bool logs_ = false, guesses_paths_ = false;
-  bool has_met_message_ = false;
   std::size_t guessed_turns_ = 0;
   FailedChecks failed_checks_;
+  // This machine only looks up the texts of the log.
+  const MachineOptions text_options_{.time = limits_.time, .stop = limits_.stop};
+  std::optional<Machine> text_machine_;
 
   std::vector<Frame> frames_;
-  PathId path_ = Paths::kAlways;
   std::uint32_t next_ = 0;  // The position of the next instruction.
   HeldInteger result_;      // The result of the last function that returned.
-  std::uint64_t budget_ = kInstructionsBetweenChecks;
+  std::int64_t budget_ = kInstructionsBetweenChecks;
   std::uint64_t instructions_ = 0;
 
   std::optional<std::uint32_t> setting_input_;  // The input that the program has yet to copy.
   bool reading_wire_ = false;  // Whether the program has yet to read the requested wire.
-  NodeId wire_ = 0;
 };
 
 }  // namespace
@@ -743,9 +705,10 @@ class Unroller {
 base::Result<Unrolled> unroll(const Image& image, std::span<const Signal> inputs,
                               const UnrollLimits& limits) {
   ZKP_TRY(base::Pages memory, reserve_memory(image));
-  ZKP_TRY(base::Pages marks, reserve_memory(image));
-  Unroller unroller(image, limits, std::move(memory), std::move(marks));
-  return unroller.run(inputs);
+  Unroller unroller(image, limits, std::move(memory));
+  auto unrolled = unroller.run(inputs);
+  if (unrolled.ok() || unrolled.error().code != ErrorCode::failed_precondition) return unrolled;
+  return cannot_unroll(unrolled.error().message + unroller.place_in_source());
 }
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

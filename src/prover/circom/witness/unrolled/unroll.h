@@ -25,8 +25,11 @@ struct Unrolled {
   // Nodes that must not be 0. If one is 0, an assertion of the circuit fails, or the program takes
   // a path that is not in the graph. Only the interpreter can handle such inputs.
   std::vector<NodeId> checks;
-  bool logs = false;           // Whether the program calls log() for some inputs.
+  // Each text or number that the program may log has two nodes: whether it does, and the number.
+  std::vector<NodeId> logged;
+  std::string log_texts;  // Each of them has its text here, which ends with 0. A number's is empty.
   bool guesses_paths = false;  // Whether a check can fail for inputs that the program accepts.
+  std::string place_of_guess;  // The words " in the template NAME", if the program has names.
 };
 
 struct UnrollLimits {
@@ -35,6 +38,7 @@ struct UnrollLimits {
   std::uint64_t instructions = 2'000'000'000;  // The limit of executed instructions.
   std::size_t nodes = kMaxNodes;  // The limit of graph nodes, which take about 50 bytes each.
   std::stop_token stop = {};
+  std::chrono::milliseconds time = kDefaultWitnessTime;
 
   // Returns the limits with which a graph and its conversion into steps fit into this memory.
   static UnrollLimits for_memory(std::uint64_t size_bytes, std::stop_token stop = {}) {
@@ -50,8 +54,10 @@ struct UnrollLimits {
 // order. Everything else is known, which usually includes addresses and loop counts. If a condition
 // depends on an input, both branches run in turn, and the condition selects between the values that
 // they wrote. The errors are:
-//   failed_precondition  the program cannot be unrolled, as when an index depends on an input
+//   failed_precondition  the program cannot be unrolled, as when an index depends on an input. The
+//                        message names the template
 //   too_large            a limit was reached
+//   deadline_exceeded    it took longer than limits.time
 //   cancelled            limits.stop was requested
 base::Result<Unrolled> unroll(const Image& image, std::span<const Signal> inputs,
                               const UnrollLimits& limits);

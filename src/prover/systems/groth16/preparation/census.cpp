@@ -59,7 +59,7 @@ Census take_census(const ProvingKeyView& key, const Structure& structure,
   census.terms_of_a = structure.terms_of_a;
   census.terms_of_b = key.terms.size() - structure.terms_of_a;
   census.has_references = structure.has_references;
-  census.timing = structure.timing;
+  census.is_uniform = structure.is_uniform;
   if (c != nullptr) {
     census.c = {count_wires(key.c, structure, key.public_count + 1, elimination.is_removed),
                 c->terms.size()};

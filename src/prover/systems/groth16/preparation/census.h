@@ -54,7 +54,7 @@ struct Census {
     std::size_t term_count;
   };
   std::optional<MatrixC> c;  // This is set if the matrix C is known.
-  Timing timing = Timing::fastest;
+  bool is_uniform = false;
 
   [[nodiscard]] const Rows& rows_with(BaselineRows baseline) const {
     return rows[static_cast<std::size_t>(baseline)];

@@ -120,9 +120,7 @@ double cost_of(const Plan& plan, const Census& census, std::uint64_t memory_byte
               sizeof(G1Affine));
     work += (wires + 2 * rows) * sizeof(G1Affine) + (wires + 3 * rows) * sizeof(Fr);
   }
-  // Uniform timing promises to take little more memory than an unprepared key.
-  const std::uint64_t max_table_bytes = census.timing == Timing::uniform ? 0 : kMaxTableBytes;
-  if (sizes.tables > max_table_bytes || sizes.all + std::max(sizes.all, work) > memory_bytes) {
+  if (sizes.tables > kMaxTableBytes || sizes.all + std::max(sizes.all, work) > memory_bytes) {
     return std::numeric_limits<double>::infinity();
   }
   constexpr double kPenalty = 1000;  // Any plan within the limit is better than one beyond it.
@@ -160,7 +158,7 @@ std::vector<Plan> choices_of_quotient(const Census& census) {
   for (const Quotient quotient : {Quotient::domain, Quotient::folded}) {
     if (quotient == Quotient::folded && !census.c) continue;
     choices.push_back({quotient});
-    if (census.timing != Timing::fastest) continue;
+    if (census.is_uniform) continue;
     choices.push_back({quotient, BaselineRows::both});
     if (census.has_references) continue;  // A row is 0 only if both of its factors are.
     choices.insert(choices.end(), {{quotient, BaselineRows::a}, {quotient, BaselineRows::b}});

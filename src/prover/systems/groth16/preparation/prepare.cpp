@@ -236,24 +236,12 @@ base::Result<double> cost_without_references(const ProvingKeyView& key,
 base::Result<NewPreparedKey> points_for_uniform_work(const ProvingKeyView& key,
                                                      const PrepareOptions& options,
                                                      const Job& job) {
-  // The model leaves out the masks, the additions for bits that are 0, and all bits but the first.
-  constexpr double kOverhead = 1.05;
   const std::uint64_t analysis_bytes = analysis_bytes_of(key, options.c, 0);
   if (analysis_bytes > options.memory_bytes) return NewPreparedKey{};
   ZKP_TRY(Structure structure, structure_of(key, options.c));
-  const double unprepared_cost = cost_of_proof({}, take_census(key, structure, nullptr, {}));
-  assume_uniform_work(structure, options.ranges, options.timing);
+  assume_uniform_work(structure, options.ranges);
   Preparer preparer(key, options.c, structure);
   const Plan plan = choose_plan(preparer.census(), options.memory_bytes - analysis_bytes);
-  double further_bits = 0;
-  for (const ValueRange& range : options.ranges) {
-    if (range.is_known())
-      further_bits += std::bit_width(static_cast<unsigned>(range.max - range.min) / 2);
-  }
-  if (options.timing == Timing::standard &&
-      kOverhead * cost_of_proof(plan, preparer.census()) + further_bits > unprepared_cost) {
-    return NewPreparedKey{};
-  }
   return std::move(preparer).run(plan, job);
 }
 
@@ -261,7 +249,7 @@ base::Result<NewPreparedKey> points_for_uniform_work(const ProvingKeyView& key,
 
 base::Result<Prepared> prepare(const ProvingKeyView& key, const PrepareOptions& options,
                                const Job& job) {
-  if (options.timing != Timing::fastest) {
+  if (plan_work(options.timing).is_uniform) {
     ZKP_TRY(NewPreparedKey prepared, points_for_uniform_work(key, options, job));
     prepared.timing = options.timing;
     if (2 * std::span(options.ranges).size_bytes() <= options.memory_bytes)

@@ -14,9 +14,7 @@ struct PrepareOptions {
   // REQUIRES: each has a value less than r for each wire.
   std::span<const circom::Witness> references = {};
   std::uint64_t memory_bytes = ~std::uint64_t{0};
-  // The other timings prepare for uniform_proof.h, with a range for each wire or with none.
-  // Timing::standard makes no points if the unprepared key would be faster for a witness whose
-  // long values are not 0.
+  // Timing::uniform prepares for uniform_proof.h, with a range for each wire or with none.
   // REQUIRES: only Timing::fastest has references.
   Timing timing = Timing::fastest;
   WireRanges ranges = {};

@@ -168,8 +168,8 @@ base::Result<Structure> structure_of(const ProvingKeyView& key, const circom::Sp
   return structure;
 }
 
-void assume_uniform_work(Structure& structure, const WireRanges& ranges, Timing timing) {
-  structure.timing = timing;
+void assume_uniform_work(Structure& structure, const WireRanges& ranges) {
+  structure.is_uniform = true;
   for (std::size_t wire = 0; wire < structure.is_long.size(); ++wire) {
     structure.is_long[wire] = ranges.empty() || !ranges[wire].is_known();
     structure.changes[wire] = Change::full;

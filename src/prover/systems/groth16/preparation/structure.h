@@ -28,7 +28,7 @@ struct Structure {
   std::vector<math::Uint256> baseline = {{1}};
   std::vector<Change> changes;  // Each wire has an entry.
   std::size_t terms_of_a = 0;
-  Timing timing = Timing::fastest;
+  bool is_uniform = false;
 };
 
 // Returns data_loss if the key's file has changed.
@@ -39,6 +39,6 @@ base::Result<Structure> structure_of(const ProvingKeyView& key, const circom::Sp
 
 // Replaces the guesses by what uniform_proof.h does: each scalar is long unless it has a range.
 // REQUIRES: there are no references. `ranges` is empty, or has an entry for each wire.
-void assume_uniform_work(Structure& structure, const WireRanges& ranges, Timing timing);
+void assume_uniform_work(Structure& structure, const WireRanges& ranges);
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

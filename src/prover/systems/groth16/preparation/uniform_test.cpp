@@ -109,7 +109,7 @@ TEST_F(UniformProofs, HaveThePlainSumsWithEachPreparation) {
   const ProvingKeyView key(owner);
   const WireRanges ranges = circom::prove_ranges(made.system);
   Structure structure = structure_of(key, &made.system.c).value();
-  assume_uniform_work(structure, ranges, Timing::standard);
+  assume_uniform_work(structure, ranges);
   auto broken = circom::Witness::copy_of(made.witness.reveal());
   broken.reveal_mutable()[broken.size() - 2] = {3};
   for (const Quotient quotient : {Quotient::coset, Quotient::domain, Quotient::folded}) {
@@ -117,7 +117,7 @@ TEST_F(UniformProofs, HaveThePlainSumsWithEachPreparation) {
       auto points = prepare(key, &made.system.c, structure,
                             {quotient, BaselineRows::none, tables, tables, tables}, job_)
                         .value();
-      points.timing = Timing::standard;
+      points.timing = Timing::uniform;
       points.ranges = ranges;
       const StoredKey stored(std::move(points), key);
       const UniformPlans plans(key, &stored.prepared);
@@ -180,18 +180,14 @@ TEST_F(UniformProofs, SplitALargeMsmIntoTasks) {
   EXPECT_TRUE(sum == math::G1::from_affine(math::g1_generator()) * expected);
 }
 
-TEST_F(UniformProofs, AreTheOnlyUseOfPointsThatNobodyAskedFor) {
+TEST_F(UniformProofs, HaveCachesWithRangesAndWithoutABaseline) {
   const Instance made = with_random_bits(multiplication(1, 1), 500);
   const ProvingKey key = key_of(made.system);
-  // Masks for all bits would be slower than the unprepared key.
-  const auto blind = prepare(key, {.timing = Timing::standard}, job_).value().key;
-  EXPECT_TRUE(blind.a.empty() && blind.b.empty() && blind.c.empty() && !blind.baseline);
-  EXPECT_FALSE(blind.needs_uniform_work());
-  const auto knowing =
-      prepare(key, {.timing = Timing::standard, .ranges = circom::prove_ranges(made.system)}, job_)
-          .value()
-          .key;
-  EXPECT_TRUE(knowing.needs_uniform_work() && !knowing.baseline);
+  const WireRanges ranges = circom::prove_ranges(made.system);
+  const auto prepared =
+      prepare(key, {.timing = Timing::uniform, .ranges = ranges}, job_).value().key;
+  EXPECT_EQ(prepared.ranges, ranges);
+  EXPECT_FALSE(prepared.c.empty() || prepared.baseline);
 }
 
 }  // namespace

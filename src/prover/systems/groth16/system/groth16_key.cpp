@@ -87,8 +87,9 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
         job_(job),
         msms_(msms),
         cache_(key.cached()),
-        is_uniform_(job.timing == Timing::uniform || key.cache_timing() == Timing::uniform) {
-    if (is_uniform_ && cache_ && !cache_->prepared.serves(Timing::uniform)) cache_ = nullptr;
+        work_(
+            plan_work(job.timing, cache_ ? std::optional(cache_->prepared.timing) : std::nullopt)) {
+    if (!work_.uses_cache) cache_ = nullptr;
   }
 
   base::Result<std::optional<statement::JsonProof>> resume() override {
@@ -122,13 +123,12 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
     return {};
   }
   base::Status begin_without_cache(const Job& job) {
-    if (is_uniform_) return begin_uniformly(key_.uniform_, job);
+    if (work_.is_uniform) return begin_uniformly(key_.uniform_, job);
     return groth16::begin_proof(sums_.emplace(key_.key_, job, msms_), witness_, Values::witness);
   }
   base::Status begin_with_cache() {
     msms_.use_tables_of(cache_);
-    if (is_uniform_ || cache_->prepared.needs_uniform_work())
-      return begin_uniformly(cache_->uniform, job_);
+    if (work_.is_uniform) return begin_uniformly(cache_->uniform, job_);
     ZKP_TRY(auto plan, plan_proof(key_.key_, cache_->prepared, witness_, Values::witness, job_));
     plan_.emplace(std::move(plan));
     return groth16::begin_proof(sums_.emplace(key_.key_, job_, msms_), *plan_);
@@ -139,7 +139,7 @@ class Groth16Key::VerifiedProof final : public ProofInProgress {
   const Job& job_;
   math::MsmRunner& msms_;
   std::shared_ptr<const Cached> cache_;
-  const bool is_uniform_;
+  const statement::WorkPlan work_;
   std::shared_ptr<const UniformPlan> uniform_plan_;
   std::optional<Job> second_attempt_;
   std::optional<ProofPlan> plan_;
@@ -170,10 +170,11 @@ base::Result<double> Groth16Key::prepare(const KeyPreparation& preparation, cons
   if constexpr (math::G1Params::kHasCofactor) ZKP_CHECK(check_subgroups());
   std::optional<circom::SparseMatrix> c;
   WireRanges ranges;
-  if (timing != Timing::fastest && ranges_of_program != nullptr) ranges = *ranges_of_program;
+  const bool needs_ranges = plan_work(timing).is_uniform;
+  if (needs_ranges && ranges_of_program != nullptr) ranges = *ranges_of_program;
   if (constraints) ZKP_CHECK(check_constraints(*constraints, file_, job));
   if (constraints && preparation.bytes_for_constraints() <= memory_bytes) {
-    if (timing == Timing::fastest) {
+    if (!needs_ranges) {
       ZKP_TRY(c, circom::read_r1cs_matrix_c(*constraints));
     } else {
       ZKP_TRY(auto system, circom::read_r1cs(*constraints));
@@ -193,10 +194,6 @@ base::Status Groth16Key::use_cache(base::ArrayReader part, base::SharedBytes cac
   ZKP_TRY(PreparedKey prepared, read_prepared_key(part, key_));
   auto next = std::make_shared<const Cached>(std::move(cache), std::move(prepared), key_);
   const std::scoped_lock lock(cache_mutex_);
-  // Nobody has asked for a default cache, so it must not end a uniform timing.
-  if (cache_timing_ != Timing::uniform || next->prepared.timing != Timing::standard) {
-    cache_timing_ = next->prepared.timing;
-  }
   cached_.swap(next);
   cache_state_ = CacheState::in_use;
   return {};
@@ -205,6 +202,25 @@ base::Status Groth16Key::use_cache(base::ArrayReader part, base::SharedBytes cac
 CacheState Groth16Key::cache_state() const {
   const std::scoped_lock lock(cache_mutex_);
   return cache_state_;
+}
+
+bool Groth16Key::has_ranges() const {
+  const auto cache = cached();
+  return cache && !cache->prepared.ranges.empty();
+}
+
+bool Groth16Key::write_plan(base::ArrayWriter& out) const {
+  const auto cache = cached();
+  auto plan = (cache ? cache->uniform : uniform_).latest_as_prepared_key();
+  if (plan) write_prepared_key(*std::move(plan), out);
+  return plan.has_value();
+}
+
+base::Result<WireRanges> Groth16Key::ranges_of_constraints(base::ByteView r1cs,
+                                                           const Job& job) const {
+  ZKP_CHECK(check_constraints(r1cs, file_, job));
+  ZKP_TRY(const auto system, circom::read_r1cs(r1cs));
+  return circom::prove_ranges(system, job.stop);
 }
 
 std::shared_ptr<const Groth16Key::Cached> Groth16Key::cached() const {

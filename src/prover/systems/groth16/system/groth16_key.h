@@ -29,7 +29,10 @@ class Groth16Key final : public StepwiseKey {
                                base::ArrayWriter& out) const override;
   base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const override;
   [[nodiscard]] CacheState cache_state() const override;
-  [[nodiscard]] Timing cache_timing() const override { return cache_timing_; }
+  [[nodiscard]] bool has_ranges() const override;
+  bool write_plan(base::ArrayWriter& out) const override;
+  base::Result<WireRanges> ranges_of_constraints(base::ByteView r1cs,
+                                                 const Job& job) const override;
 
  private:
   class VerifiedProof;
@@ -50,7 +53,6 @@ class Groth16Key final : public StepwiseKey {
   const base::ByteView file_;
   const bool is_in_subgroups_;  // Whether that was checked for all points of the key.
   const UniformPlans uniform_{key_};
-  mutable std::atomic<Timing> cache_timing_ = Timing::standard;
   mutable std::mutex cache_mutex_;
   mutable std::shared_ptr<const Cached> cached_;
   mutable CacheState cache_state_ = CacheState::none;

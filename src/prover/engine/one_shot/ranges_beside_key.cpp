@@ -1,0 +1,67 @@
+#include "prover/engine/one_shot/ranges_beside_key.h"
+
+#include <algorithm>
+
+#include "base/os/file.h"
+#include "base/os/resources.h"
+#include "prover/engine/one_shot/kept_steps.h"
+#include "prover/engine/prove.h"
+#include "prover/math/parallel/threads.h"
+
+namespace zkp::prover::engine {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Returns the few files with this extension whose names begin most like that of the key.
+std::vector<fs::path> candidates(const fs::path& key_path, std::string_view extension) {
+  constexpr std::size_t kMaxListed = 1000, kMaxTried = 3;
+  const std::string key_name = key_path.filename().string();
+  std::vector<std::pair<std::ptrdiff_t, fs::path>> found;
+  std::error_code error;
+  fs::directory_iterator each(key_path.parent_path() / ".", error);
+  for (std::size_t i = 0; i < kMaxListed && !error && each != fs::directory_iterator();
+       ++i, each.increment(error)) {
+    fs::path path = each->path();
+    const std::string name = path.filename().string();
+    if (name.ends_with("_js")) path /= name.substr(0, name.rfind('_')) + ".wasm";
+    if (std::error_code missing;
+        path.extension() != extension || !fs::is_regular_file(path, missing))
+      continue;
+    found.emplace_back(name.begin() - std::ranges::mismatch(name, key_name).in1, std::move(path));
+  }
+  std::ranges::sort(found);
+  std::vector<fs::path> paths;
+  for (auto& [unlikeness, path] : found) {
+    if (paths.size() < kMaxTried) paths.push_back(std::move(path));
+  }
+  return paths;
+}
+
+}  // namespace
+
+std::shared_ptr<const WireRanges> ranges_beside_key(const fs::path& key_path,
+                                                    const systems::LoadedKey& key,
+                                                    const std::optional<UserCache>& cache,
+                                                    const Job& job) {
+  const std::uint64_t memory_bytes = base::usable_resources().memory_bytes / 4;
+  for (const fs::path& path : candidates(key_path, ".wasm")) {
+    const auto wasm = base::MappedFile::open(path);
+    if (!wasm.ok()) continue;
+    const auto program = read_program(wasm->bytes(), {.max_unrolling_bytes = memory_bytes});
+    if (!program.ok() || !check_one_circuit(key, **program).ok()) continue;
+    (void)make_uniform_once(**program, wasm->bytes(), cache, job.stop);
+    if (auto ranges = (*program)->ranges()) return ranges;
+  }
+  if (!cache) return nullptr;
+  for (const fs::path& path : candidates(key_path, ".r1cs")) {
+    const auto r1cs = base::MappedFile::open(path);
+    if (!r1cs.ok() || 3 * std::uint64_t{r1cs->bytes().size()} > memory_bytes) continue;
+    auto ranges = math::parallel::run_on(
+        job.threads, [&] { return key.ranges_of_constraints(r1cs->bytes(), job); });
+    if (ranges.ok()) return std::make_shared<const WireRanges>(*std::move(ranges));
+  }
+  return nullptr;
+}
+
+}  // namespace zkp::prover::engine
