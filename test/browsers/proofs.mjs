@@ -315,6 +315,7 @@ async function testKeeping(test, browser) {
       console.warn = (text) => (globalThis.warnings ??= []).push(text);
       Object.defineProperty(navigator, "hardwareConcurrency", { value: 3 });
     });
+    await configure(browser, { timing: "fastest" });
     const use = ({ zkey, wasm }, cache) => globalThis.zkp.prepareKey(zkey, { wasm, cache });
     assert.equal(await browser.run(use, SEMAPHORE, "key.prepared"), true);
     const unlike = { secret: 9, merkleProofLength: 1, merkleProofSiblings: [8], scope: 7 };

@@ -1,4 +1,4 @@
-// The timing "uniform" in a page. No test measures a time: they watch which operations the web workers get.
+// The timings in a page. No test measures a time: they watch which operations the web workers get.
 import assert from "node:assert/strict";
 
 import { assertProves, configure, openPage, PRODUCT, SEMAPHORE, startSite } from "./project.mjs";
@@ -9,37 +9,48 @@ function listOperations() {
   globalThis.Worker = class extends Worker {
     postMessage(message, ...rest) {
       const { operation, args } = message;
-      if (/^(calculate|prove|prepare)/.test(operation)) globalThis.operations.push(`${operation} ${args.includes("uniform")}`);
+      if (/^(calculate|prove|prepare)/.test(operation)) {
+        const isUniform = args.at(-1) === true || args.some((argument) => (argument?.timing ?? argument) === "uniform");
+        globalThis.operations.push(`${operation} ${isUniform}`);
+      }
       super.postMessage(message, ...rest);
     }
   };
 }
 
+const UNIFORM_PROOF = ["calculateWithLibrary true", "prove true"];
+const FASTEST_PROOF = ["calculateWitness false", "prove false"];
+
 export async function testTiming(test, browser) {
-  const prepare = (timing, { wasm, zkey }) => browser.run((...args) => globalThis.zkp.prepareKey(...args), zkey, { wasm, timing });
-  const assertUniform = async () =>
-    assert.deepEqual(await browser.run(() => globalThis.operations), ["calculateWithLibrary true", "prove true"]);
+  const prepare = (options, { wasm, zkey }) => browser.run((...args) => globalThis.zkp.prepareKey(...args), zkey, { wasm, ...options });
+  const takeOperations = () => browser.run(() => globalThis.operations.splice(0));
 
   for (const [name, before] of Object.entries({ with: listOperations, without: () => delete globalThis.Worker })) {
-    await test(`timing: uniform proofs verify ${name} web workers, and with each kind of cache`, async (t) => {
+    await test(`timing: proofs are uniform by default, and verify ${name} web workers, and with each kind of cache`, async (t) => {
       await openPage(browser, await startSite(t), before);
-      await configure(browser, { timing: "uniform" });
       await assertProves(browser, SEMAPHORE);
-      if (before === listOperations) await assertUniform();
-      for (const timing of ["fastest", "default", "uniform"]) {
-        await prepare(timing, SEMAPHORE);
+      if (before === listOperations) assert.deepEqual(await takeOperations(), UNIFORM_PROOF);
+      for (const timing of ["fastest", "uniform"]) {
+        await prepare({ timing }, SEMAPHORE);
         await assertProves(browser, SEMAPHORE);
       }
     });
   }
 
-  await test("timing: a uniform cache replaces a stored one, and makes the first witness of the next visit uniform", async (t) => {
+  await test('timing: a stored cache for "fastest" changes only the visits that ask for it, and a uniform one replaces it', async (t) => {
     const site = await startSite(t);
-    for (const visit of [() => prepare("fastest", PRODUCT), () => prepare("uniform", PRODUCT), () => assertProves(browser, PRODUCT)]) {
+    for (const [preparation, expected] of [
+      [{ timing: "fastest" }, ["prepare false", ...FASTEST_PROOF]],
+      [undefined, UNIFORM_PROOF],
+      [{ timing: "fastest" }, FASTEST_PROOF],
+      [{}, ["prepare true", ...UNIFORM_PROOF]],
+      [{}, UNIFORM_PROOF],
+    ]) {
       await openPage(browser, site, listOperations);
       await configure(browser, { cacheKeys: true });
-      await visit();
+      if (preparation) await prepare(preparation, PRODUCT);
+      await assertProves(browser, PRODUCT);
+      assert.deepEqual(await takeOperations(), expected);
     }
-    await assertUniform();
   });
 }

@@ -12,6 +12,7 @@ from harness.verifier import snarkjs_accepts
 R = 21888242871839275222246405745257275088548364400416034343698204186575808495617
 KEY = DATA / "verification_key.json"
 FOR_TESTS = {"ZKP_ALLOW_INSECURE_SETUP": "true"}
+FASTEST = {"variables": {"ZKP_TIMING": "fastest"}}
 EMPTY = DATA / "empty"
 PROOF = json.loads((DATA / "proof.json").read_text())
 
@@ -218,7 +219,7 @@ def test_threads_share_a_circuit(drive):
     assert snarkjs_accepts(json.loads(KEY.read_text()), results)
 
 
-@pytest.mark.parametrize("choice", [{"timing": "uniform"}, {"is_uniform": True}, {"variables": {"ZKP_TIMING": "uniform"}}])
+@pytest.mark.parametrize("choice", [{}, {"timing": "default", **FASTEST}, {"is_uniform": True, **FASTEST}])
 def test_uniform_proofs_verify_and_a_program_with_a_loop_warns_once(drive, choice):
     answer = drive("full_prove", **choice)
     assert answer["warnings"] == [] and drive.result("verify", key=KEY, **answer["results"][0]) is True
@@ -226,14 +227,20 @@ def test_uniform_proofs_verify_and_a_program_with_a_loop_warns_once(drive, choic
     assert "can reveal its inputs" in warning
 
 
-def test_a_uniform_cache_makes_the_witness_uniform_and_another_takes_nothing_away(drive, tmp_path):
-    files = {"wasm": WITH_LOOP, "zkey": tmp_path / "key.zkey"}
-    files["zkey"].write_bytes(PRODUCT["zkey"].read_bytes())
-    for timing in ("default", "fastest", "uniform"):
-        run(*ZKP, "zkey", "prepare", files["zkey"], "--timing", timing)
-        answer = drive("timing", **files)
-        assert (answer["results"], len(answer["warnings"])) == ([timing], timing == "uniform")
-        assert drive.result("timing", **files, is_uniform=True) == "uniform"
+@pytest.mark.parametrize("choice", [{"timing": "fastest"}, FASTEST])
+def test_the_timing_fastest_does_not_warn_of_a_loop(drive, choice):
+    answer = drive("full_prove", wasm=WITH_LOOP, **choice)
+    assert answer["warnings"] == [] and drive.result("verify", key=KEY, **answer["results"][0]) is True
+
+
+def test_the_default_timing_is_uniform_and_no_cache_changes_the_timing(drive, tmp_path):
+    zkey = tmp_path / "key.zkey"
+    zkey.write_bytes(PRODUCT["zkey"].read_bytes())
+    assert drive.result("timing", zkey=zkey) == "uniform"
+    for timing in ("fastest", "uniform"):
+        run(*ZKP, "zkey", "prepare", zkey, "--timing", timing)
+        assert [drive.result("timing", zkey=zkey, **choice) for choice in ({}, FASTEST)] == ["uniform", "fastest"]
+        assert any("can reveal its inputs" in warning for warning in drive("full_prove", wasm=WITH_LOOP, zkey=zkey)["warnings"])
 
 
 @pytest.mark.parametrize("choice", [{"timing": "unifrom"}, {"variables": {"ZKP_TIMING": "unifrom"}}])

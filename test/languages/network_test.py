@@ -306,8 +306,15 @@ def test_a_failure_of_the_callback_leaves_nothing_behind(drive, api):
     assert open_witnesses(api) == []
 
 
-@pytest.mark.parametrize("choice", [{"timing": "uniform"}, {"variables": {"ZKP_TIMING": "uniform"}}])
-def test_registers_a_uniform_circuit(drive, choice):
-    files = {"circuit": f"uniform_{drive.language}_{next(iter(choice))}", **PRODUCT}
+@pytest.mark.parametrize(
+    ("name", "choice", "timing"),
+    [
+        ("plain", {}, "uniform"),
+        ("variable", {"variables": {"ZKP_TIMING": "fastest"}}, "uniform"),
+        ("option", {"timing": "fastest"}, "fastest"),
+    ],
+)
+def test_registers_a_uniform_circuit_unless_the_call_asks_for_fastest(drive, name, choice, timing):
+    files = {"circuit": f"timing_{drive.language}_{name}", **PRODUCT}
     assert blame(drive.error("register", **files, timing="unifrom")) == "invalid_argument wrong_arguments"
-    assert drive.result("timing", circuit=drive.result("register", **files, **choice)) == "uniform"
+    assert drive.result("timing", circuit=drive.result("register", **files, **choice)) == timing

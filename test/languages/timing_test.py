@@ -9,13 +9,14 @@ from harness import program, run
 SUBMISSION = "POST /api/v1/proof"
 ACTIONS = ["full_prove", "prove", "submit", "submit_witness"]
 VARIABLE = {"variables": {"ZKP_TIMING": "uniform"}}
+FASTEST = ["--timing", "fastest"]
 CHOICES = [{"timing": "uniform"}, VARIABLE]
 
 
 @pytest.fixture(scope="module", autouse=True)
-def uniform_circuits(api):
-    for name, wasm in (("steady", PRODUCT["wasm"]), ("varying", WITH_LOOP)):
-        command = ["circuit", "add", name, "--wasm", wasm, "--zkey", PRODUCT["zkey"], "--timing", "uniform"]
+def circuits(api):
+    for name, wasm, options in (("steady", PRODUCT["wasm"], []), ("varying", WITH_LOOP, []), ("quick", PRODUCT["wasm"], FASTEST)):
+        command = ["circuit", "add", name, "--wasm", wasm, "--zkey", PRODUCT["zkey"], *options]
         run(program("zkp"), *command, settings={"ZKP_URL": api.url, "ZKP_API_KEY": api.key})
 
 
@@ -32,9 +33,9 @@ def timing_warnings(answer):
 @pytest.mark.parametrize("choice", CHOICES)
 @pytest.mark.parametrize("action", ACTIONS)
 def test_a_uniform_task_needs_a_uniform_circuit(drive, proxy, api, action, choice):
-    error = drive.error(action, **choice)
+    error = drive.error(action, circuit="quick", **choice)
     assert (error["code"], error["status"]) == ("unsupported", 409)
-    assert "product@1" in error["message"]
+    assert "quick@1" in error["message"]
     assert len(proxy.headers_of(SUBMISSION)) == 1
     assert [upload for upload in api.get("/api/v1/uploads")["uploads"] if upload["kind"] == "witness"] == []
     assert timing_warnings(drive(action, circuit="steady", **choice)) == []
@@ -42,8 +43,8 @@ def test_a_uniform_task_needs_a_uniform_circuit(drive, proxy, api, action, choic
 
 
 def test_other_timings_ask_for_nothing(drive):
-    for choice in ({"timing": "default", **VARIABLE}, {"timing": "fastest"}, {"variables": {"ZKP_TIMING": "fastest"}}):
-        assert drive.result("full_prove", **choice)["public_signals"] == ["178"]
+    for choice in ({}, {"timing": "default", **VARIABLE}, {"timing": "fastest"}, {"variables": {"ZKP_TIMING": "fastest"}}):
+        assert drive.result("full_prove", circuit="quick", **choice)["public_signals"] == ["178"]
 
 
 @pytest.mark.parametrize("action", ACTIONS)

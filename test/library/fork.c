@@ -1,5 +1,5 @@
 // Forks before, during and after the translation of the witness program. Each child proves with the
-// circuit of its parent, gets that translated, and proves with a circuit of its own.
+// circuit of its parent, gets that translated, and proves with a uniform circuit of its own.
 #define _POSIX_C_SOURCE 200809L
 #include <poll.h>
 #include <unistd.h>
@@ -34,8 +34,12 @@ static void prove_in_a_child(Circuit inherited, File inputs) {
 
 int main(void) {
   const File inputs = read_file("input.json");
+  // Only the timing "fastest" translates in the background.
+  zkp_job* job;
+  CHECK(!zkp_job_new(&job) && !zkp_job_set_timing(job, "fastest"));
   Circuit circuit;
-  CHECK(!open_circuit(NULL, &circuit) && !prove(circuit, inputs, NULL));
+  CHECK(!open_circuit(job, &circuit) && !prove(circuit, inputs, NULL));
+  zkp_job_free(job);
   untranslated_bytes = zkp_program_memory_bytes(circuit.program);
   prove_in_a_child(circuit, inputs);
 

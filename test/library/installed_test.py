@@ -41,9 +41,9 @@ def symbols(*arguments):
     return set(re.findall(r"(?m)^\S*[^:\s]$", run("nm", "--format=just-symbols", "--without-symbol-versions", *arguments)))
 
 
-def warnings_of_prover(prefix, witness="witness.wtns"):
+def warnings_of_prover(prefix, witness="witness.wtns", settings=None):
     """Its proof must be valid."""
-    done = attempt(prefix / "bin/prover", "circuit.zkey", witness, "proof.json", "public.json")
+    done = attempt(prefix / "bin/prover", "circuit.zkey", witness, "proof.json", "public.json", settings=settings)
     assert (done.returncode, done.stdout) == (0, ""), done.stderr
     expect_valid(Path("proof.json").read_text() + Path("public.json").read_text())
     return done.stderr
@@ -181,7 +181,8 @@ def test_a_key_that_is_prepared_with_a_reference(prefix):
     run(compiled(prefix, "prepare.c"), "circuit.zkey", "circuit.wasm", CACHE, Path("reference.json").read_text())
     for file, witness in [("input.json", "witness.wtns"), ("unlike.json", "unlike.wtns")]:
         expect_to_prove(compiled(prefix, "prove.c"), file)
-        assert warnings_of_prover(prefix, witness) == ""
+        assert warnings_of_prover(prefix, witness, {"ZKP_TIMING": "fastest"}) == ""
+    assert 'only proofs that ask for the timing "fastest"' in warnings_of_prover(prefix)
 
     if "ZKP_PREFIX" not in os.environ or program("zkp").exists():  # An installation has no commands.
         options = ["--wasm", "circuit.wasm", "--reference", "reference.json", "--memory-mb", "4096", "-o", "command.prepared"]

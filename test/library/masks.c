@@ -30,7 +30,7 @@ int main(void) {
   drawn = open("drawn.bin", O_WRONLY | O_CREAT | O_APPEND, 0600);
   const File inputs = read_file("input.json");
   zkp_job* job;
-  CHECK(!zkp_job_new(&job) && !zkp_job_set_timing(job, "uniform"));
+  CHECK(!zkp_job_new(&job));
   zkp_job_set_log(job, log_line, NULL);
   zkp_job_set_warning(job, log_line, NULL);
   Circuit circuit;

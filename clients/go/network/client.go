@@ -96,7 +96,7 @@ func (c *Client) Register(ctx context.Context, name string, wasm, zkey io.ReadSe
 }
 
 // RegisterWithTiming works like Register, and sets the timing of all proofs of the version. If the
-// timing is empty, ZKP_TIMING=uniform applies, and otherwise the network chooses.
+// timing is empty, ZKP_TIMING=uniform applies, and otherwise a new version is uniform.
 func (c *Client) RegisterWithTiming(ctx context.Context, name string, wasm, zkey io.ReadSeeker, timing zkp.Timing,
 	progress zkp.Progress,
 ) (string, error) {

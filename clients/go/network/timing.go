@@ -14,7 +14,7 @@ import (
 // warnedCircuits has the versions of which warnIfTimeVaries has warned.
 var warnedCircuits sync.Map
 
-// asksForUniform reports whether a call's own timing, or else ZKP_TIMING, is uniform.
+// asksForUniform reports whether a call's own timing, or else ZKP_TIMING, is named "uniform".
 func asksForUniform(own zkp.Timing) (bool, error) {
 	switch chosen := cmp.Or(own, zkp.Timing(os.Getenv("ZKP_TIMING"))); chosen {
 	case zkp.TimingUniform:
@@ -22,7 +22,7 @@ func asksForUniform(own zkp.Timing) (bool, error) {
 	case "", zkp.TimingDefault, zkp.TimingFastest:
 		return false, nil
 	default:
-		return false, wrongArgument(`the timing or ZKP_TIMING is %q, expected "default", "fastest" or "uniform"`, chosen)
+		return false, wrongArgument(`the timing or ZKP_TIMING is %q, expected "uniform" or "fastest"`, chosen)
 	}
 }
 

@@ -85,18 +85,12 @@ func newCircuit(program *C.zkp_program, key *C.zkp_key, failure *C.zkp_error) (*
 	if err := takeError(C.zkp_key_check_cache(key)); err != nil && !errors.Is(err, zkp.CodeNotFound) {
 		slog.Warn(err.Error())
 	}
-	if c.Timing() == zkp.TimingUniform {
-		if err := c.MakeUniform(context.Background()); err != nil {
-			c.Close()
-			return nil, err
-		}
-	}
 	return c, nil
 }
 
-// MakeUniform gives all later calls the timing zkp.TimingUniform. If the time of the witness program
-// can still reveal its inputs, slog's default logger gets a warning. Open and Load do this themselves
-// if the key has a uniform cache, or if the program starts with ZKP_TIMING=uniform.
+// MakeUniform makes ZKP_TIMING=fastest have no effect on this circuit, and translates its witness
+// program now, which the first uniform call would do otherwise. If the time of that program can
+// still reveal its inputs, slog's default logger gets a warning.
 func (c *Circuit) MakeUniform(ctx context.Context) error {
 	return c.use(ctx, nil, func(job *C.zkp_job) error {
 		C.zkp_key_make_uniform(c.key)

@@ -83,7 +83,7 @@ func WithThreads(count int) Option {
 // WithProgress reports the progress of a call.
 func WithProgress(progress zkp.Progress) Option { return func(j *job) { j.progress = progress } }
 
-// WithTiming sets the timing of a call, unless the circuit is uniform: see [Circuit.MakeUniform].
+// WithTiming sets the timing of a call, in place of [Circuit.Timing].
 func WithTiming(timing zkp.Timing) Option {
 	return func(j *job) {
 		name, _ := view([]byte(timing + "\x00"))

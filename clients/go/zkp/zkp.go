@@ -26,8 +26,9 @@ type Progress func(stage Stage, fraction float64)
 // Timing says what the time of a proof may reveal about private inputs.
 type Timing string
 
-// With TimingUniform, the work is the same for all inputs. The other two differ only in how a key is
-// prepared, and TimingFastest reveals the most.
+// With TimingUniform, which is the default, the work is the same for all inputs. With TimingFastest,
+// a proof skips all work that its witness allows. TimingDefault means uniform work, and demands
+// nothing of a network.
 const (
 	TimingDefault Timing = "default"
 	TimingFastest Timing = "fastest"

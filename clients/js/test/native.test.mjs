@@ -26,7 +26,7 @@ function start(limits = {}, hooks = {}) {
   const watched = { ...addon, free: (handle) => (assert.ok(held.delete(handle)), addon.free(handle)) };
   const hold = (handle) => (held.add(handle), handle);
   watched.allocate = (size) => hold(addon.allocate(size));
-  for (const name of ["loadKey", "loadProgram", "loadVerifier", "calculateWitness"]) {
+  for (const name of ["loadKey", "loadProgram", "loadVerifier", "calculateWitness", "timingWarning"]) {
     calls[name] = 0;
     watched[name] = async (...args) => {
       calls[name] += 1;

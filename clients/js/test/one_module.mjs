@@ -28,6 +28,6 @@ test("snarkjs accepts the module's proof, and the module rejects other signals",
   assert.ok(await interop("snarkjs").groth16.verify(key, publicSignals, proof));
   assert.ok(await groth16.verify(key, publicSignals, proof));
   assert.ok(!(await groth16.verify(key, ["179"], proof)));
-  const uniform = await groth16.fullProve({ x: 5, y: 7 }, product.wasm, zkey, null, null, { timing: "uniform" });
-  assert.ok(await interop("snarkjs").groth16.verify(key, publicSignals, uniform.proof));
+  const fastest = await groth16.fullProve({ x: 5, y: 7 }, product.wasm, zkey, null, null, { timing: "fastest" });
+  assert.ok(await interop("snarkjs").groth16.verify(key, publicSignals, fastest.proof));
 });

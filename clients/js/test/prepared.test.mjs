@@ -29,6 +29,7 @@ function start(limits = {}, changes = {}) {
       Object.assign(last, { key, program });
       return addon.fullProve(key, program, ...rest);
     },
+    prove: (key, ...rest) => addon.prove((last.key = key), ...rest),
     prepareInIdleTime(key, stop, memoryBytes, ...files) {
       const ended = (changes.prepareInIdleTime ?? addon.prepareInIdleTime)(key, stop, memoryBytes, ...files);
       idle.push({ stop, memoryBytes, ended });
@@ -115,9 +116,10 @@ test("the addon stops a preparation", withAddon, async () => {
 test("a key and its program use the cache beside the key", withAddon, async () => {
   const key = copyOfKey();
   const [plain, later] = [start(), start()];
-  await plain.prove(key);
+  const FASTEST = { timing: "fastest" }; // A uniform proof would unroll the program itself.
+  await plain.native.fullProve('{"x": "2", "y": "5"}', wasm, key, ignore, FASTEST);
   await start().native.prepare(key, { r1cs, wasm, saveTo: `${key}.prepared` });
-  await assertValid(await later.prove(key));
+  await assertValid(await later.native.fullProve('{"x": "2", "y": "5"}', wasm, key, ignore, FASTEST));
   assert.ok(addon.sizeOf(later.last.program) > addon.sizeOf(plain.last.program));
   await later.prove(key, OFTEN);
   assert.deepEqual([later.hasCache(), later.idle], [true, []]);
@@ -148,7 +150,7 @@ test("a cache from idle time has nothing of any witness that was proved", withAd
   await endOf(idle[0]);
   const cache = await cacheIn(last.key);
   assert.equal(reveals(cache, SECRET), false);
-  assert.ok(cache.equals(await cacheOf(zkey, { wasm, timing: "default" })));
+  assert.ok(cache.equals(await cacheOf(zkey, { wasm })));
 });
 
 test("a cache with references wins over one from idle time, in any order", withAddon, async () => {
@@ -206,10 +208,10 @@ test("a key whose caches are refuted is not prepared again and again", withAddon
 });
 
 test("a preparation in idle time has only memory that loaded files leave", withAddon, async () => {
-  const measured = start();
-  await measured.prove(zkey);
-  const keyBytes = addon.sizeOf(measured.last.key);
   const witness = readFileSync(testdata("product.wtns"));
+  const measured = start();
+  await measured.native.prove(witness, zkey);
+  const keyBytes = addon.sizeOf(measured.last.key);
   const often = async ({ native }) => {
     for (let i = 0; i < OFTEN; ++i) await native.prove(witness, zkey);
   };
@@ -252,9 +254,7 @@ test("prepareKey() saves a cache, unless it is aborted", inProcess, () => {
     console.log(await prepare({ onProgress() { throw new Error("thrown"); } }), await prepare({ memoryBytes: 0.5 }));
     console.log(await prepare({ saveTo: require("url").pathToFileURL(${text(`${key}.prepared`)}) }));`;
   const stdout = "enough enough\nthrown memoryBytes is 0.5, want a whole number of at least 1\ntrue\n";
-  const { stderr, ...ended } = runScript(script);
-  assert.deepEqual(ended, { status: 0, stdout });
-  assert.match(stderr, /^zkp-network: With the timing "fastest".*\n$/);
+  assert.deepEqual(runScript(script), { status: 0, stdout, stderr: "" });
   assert.deepEqual(readdirSync(dirname(key)), ["circuit.zkey", "circuit.zkey.prepared"]);
 });
 

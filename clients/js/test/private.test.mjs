@@ -41,10 +41,10 @@ test("makes a proof that snarkjs accepts, from shares on a line", async () => {
   }
 });
 
-test("with the timing uniform, the library calculates the witness, and warns of a loop", async (context) => {
+test("the witness is uniform by default, so the library calculates it, and warns of a loop", async (context) => {
   const warn = context.mock.method(console, "warn", () => {});
   const circuits = { product: { ...config.circuits.product, wasm: testdata("../../src/bindings/c/testdata/skip.wasm") } };
-  const { proof, publicSignals } = await provePrivately({ ...config, circuits }, "product", inputs, { timing: "uniform" });
+  const { proof, publicSignals } = await provePrivately({ ...config, circuits }, "product", inputs);
   assert.ok(await snarkjs.groth16.verify(key, publicSignals, proof));
   assert.match(warn.mock.calls[0].arguments[0], /can reveal its inputs/);
 });

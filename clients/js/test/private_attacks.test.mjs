@@ -181,7 +181,7 @@ test("a published proof is not the unblinded one of a guessed witness", async ()
 
 test("a witness that does not satisfy the circuit", async () => {
   // As if the witness program had a bug: x is another number than in the other wires.
-  const bug = { "provers/witness/calculate.ts": [["return { prime, bytes", "values[2 * words] ^= 1; return { prime, bytes"]] };
+  const bug = { "network/private/prove.ts": [["const plainShares =", "witness[HEADER_BYTES + 2 * VALUE_BYTES] ^= 1; const plainShares ="]] };
   const { provePrivately } = await careless(bug);
   await assert.rejects(provePrivately(config, "product", votes[0].inputs), { code: "unsatisfied" });
   assert.ok(operators.every(({ requests }) => requests.length === 0));

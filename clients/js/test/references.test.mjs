@@ -54,7 +54,7 @@ async function assertProves(context, key) {
   const warn = context.mock.method(console, "warn", () => {});
   const verificationKey = await snarkjs.zKey.exportVerificationKey(zkey);
   for (const inputs of [FIRST, LIKE, UNLIKE]) {
-    const { proof, publicSignals } = await groth16.fullProve(inputs, wasm, key);
+    const { proof, publicSignals } = await groth16.fullProve(inputs, wasm, key, null, null, { timing: "fastest" });
     assert.ok(await snarkjs.groth16.verify(verificationKey, publicSignals, proof));
   }
   assert.deepEqual(warn.mock.calls, []);

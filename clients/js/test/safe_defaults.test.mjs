@@ -32,7 +32,7 @@ for (const [prover, needs, env] of PROVERS) {
     const calls = (option) => [
       `(await zkp.groth16.fullProve(large, wasm, zkey, null, null, { ${option} })).publicSignals`,
       `(await zkp.groth16.fullProve(large, wasm, zkey, null, { logSetSignal() {}, ${option} })).publicSignals`,
-      `(await zkp.groth16.fullProve(large, wasm, zkey, null, null, { timing: "uniform", ${option} })).publicSignals`,
+      `(await zkp.groth16.fullProve(large, wasm, zkey, null, null, { timing: "fastest", ${option} })).publicSignals`,
       `{ const wtns = { type: "mem" }; await zkp.wtns.calculate(large, wasm, wtns, { ${option} }); return (await zkp.wtns.exportJson(wtns))[1]; }`,
     ];
     const [refused, reduced] = [Array(4).fill("wrong_input ZKP_REDUCE_INPUTS"), Array(4).fill("178")];

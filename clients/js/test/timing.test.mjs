@@ -1,11 +1,11 @@
-// The option `timing` in each place. No test measures a time: a uniform witness shows itself by logging nothing.
+// The option `timing` in each place. No test measures a time: a uniform witness shows itself by its warning of a loop.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, test } from "node:test";
 
-import { jsonIn, testdata } from "../../../test/harness/files.mjs";
-import { endCurves, interop } from "../../../test/harness/programs.mjs";
+import { jsonIn, scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { compileTextInto, endCurves, interop } from "../../../test/harness/programs.mjs";
 import { addonPath, copyOfKey, dist, inProcess, PROVERS, succeeding, withAddon, zkey } from "./native.mjs";
 import { product } from "./product.mjs";
 import { completed, problem, startServer } from "./server.mjs";
@@ -15,29 +15,51 @@ const text = JSON.stringify;
 const main = join(dist, "cjs/node.js");
 const withLoop = testdata("../../src/bindings/c/testdata/skip.wasm");
 const UNIFORM = { timing: "uniform" };
+const FASTEST = { timing: "fastest" };
 const LOG = "y is 7\n";
 const WARNING = /^zkp-network: .*skip\.wasm: the time of the witness program can reveal its inputs.*\n$/;
+const UNUSED_CACHE = /^zkp-network: .*\.zkey: its cache serves only proofs that ask for the timing "fastest".*\n/m;
+const NOTICE = (() => {
+  const literals = readFileSync(testdata("../../src/statement/timing.h"), "utf8").match(/kFastestTimingNotice =(.*?");/s)[1];
+  return `zkp-network: ${literals
+    .match(/".*"/g)
+    .map((part) => JSON.parse(part))
+    .join("")}\n`;
+})();
 after(endCurves);
 
 /** Runs a script in which prove() proves a circuit that logs, and whose loop depends on an input. */
 function run(script, env, key = zkey) {
-  const start = `const [wasm, key, inputs, uniform] = ${text([withLoop, key, { x: 5, y: 7 }, UNIFORM])};
+  const start = `const [wasm, key, inputs, uniform, fastest] = ${text([withLoop, key, { x: 5, y: 7 }, UNIFORM, FASTEST])};
     const prove = (options, file = key) => zkp.groth16.fullProve(inputs, wasm, file, null, null, options);
+    const calculate = (options, file = wasm) => zkp.wtns.calculate(inputs, file, { type: "mem" }, options);
     const showCode = ({ code }) => console.log(code);`;
   return succeeding(start + script, { env });
 }
 
 for (const [place, needs, env] of PROVERS) {
-  test(`${place}: the option, configure() and ZKP_TIMING make a call uniform, and warn once of a loop`, needs, () => {
+  test(`${place}: a call is uniform unless it asks for "fastest", logs, and warns once of a loop`, needs, () => {
     for (const [script, more] of [
-      ["await prove(uniform); await prove(); await zkp.groth16.fullProve(inputs, wasm, key, null, uniform);"],
-      ["await prove(); zkp.configure(uniform); zkp.configure({}); zkp.configure({ timing: undefined }); await prove();"],
-      ["await prove(); await zkp.groth16.fullProve(inputs, wasm, key, uniform);"],
-      ["await prove(); await prove({ timing: 'default' });", { ZKP_TIMING: "uniform" }],
+      ["await prove(); await prove();"],
+      ["await calculate(); await calculate();"],
+      ["await prove(fastest); await zkp.groth16.fullProve(inputs, wasm, key, null, uniform, fastest);"],
+      ["await prove(); await prove({ timing: 'default' });", { ZKP_TIMING: "fastest" }],
+      ["await prove(); zkp.configure(uniform); zkp.configure({}); await prove();", { ZKP_TIMING: "fastest" }],
+      ["await prove(); await zkp.groth16.fullProve(inputs, wasm, key, uniform);", { ZKP_TIMING: "fastest" }],
     ]) {
       const { stdout, stderr } = run(script, { ...env, ...more });
-      assert.equal(stdout, LOG, script);
-      assert.match(stderr, WARNING);
+      assert.equal(stdout, LOG + LOG, script);
+      assert.match(stderr, WARNING, script);
+    }
+  });
+
+  test(`${place}: the option, configure() and ZKP_TIMING ask for "fastest"`, needs, () => {
+    for (const [script, more] of [
+      ["await prove(fastest); await calculate(fastest);"],
+      ["zkp.configure(fastest); await prove(); await calculate();"],
+      ["await prove(); await calculate();", { ZKP_TIMING: "fastest" }],
+    ]) {
+      assert.deepEqual(run(script, { ...env, ...more }), { stdout: LOG + LOG, stderr: "" }, script);
     }
   });
 
@@ -59,7 +81,7 @@ for (const [place, needs, env] of PROVERS) {
       const [wasm, wtns] = ["wasm", "wtns"].map((kind) => text(testdata(`${curve}product.${kind}`)));
       const script = `const { fullProve, prove: fromWitness } = zkp.${key.protocol};
         console.log(JSON.stringify([await fullProve({ x: 5, y: 7 }, ${wasm}, key), await fromWitness(key, ${wtns})]));`;
-      const { stdout } = run(script, { ...env, ZKP_TIMING: "uniform" }, testdata(`${curve}product${system && `_${system}`}.zkey`));
+      const { stdout } = run(script, env, testdata(`${curve}product${system && `_${system}`}.zkey`));
       for (const { proof, publicSignals } of JSON.parse(stdout))
         assert.ok(await interop("snarkjs")[key.protocol].verify(key, publicSignals, proof));
     }
@@ -67,7 +89,7 @@ for (const [place, needs, env] of PROVERS) {
 }
 
 test("the addon warns of a loop also if the witness fails", withAddon, () => {
-  for (const call of ["groth16.fullProve({}, wasm, key, null, null, uniform)", "wtns.calculate({}, wasm, { type: 'mem' }, uniform)"]) {
+  for (const call of ["groth16.fullProve({}, wasm, key)", "wtns.calculate({}, wasm, { type: 'mem' })"]) {
     const { stdout, stderr } = run(`await zkp.${call}.catch(() => console.log("failed"));`, {});
     assert.equal(stdout, "failed\n");
     assert.match(stderr, WARNING, call);
@@ -75,44 +97,46 @@ test("the addon warns of a loop also if the witness fails", withAddon, () => {
 });
 
 for (const [place, needs, env] of PROVERS) {
-  test(`${place}: a uniform cache beside the key makes the first witness uniform, and only "fastest" has a notice`, needs, () => {
-    const header = readFileSync(testdata("../../src/statement/timing.h"), "utf8").match(/kFastestTimingNotice =(.*?");/s)[1];
-    const notice = header
-      .match(/".*"/g)
-      .map((part) => JSON.parse(part))
-      .join("");
-    const key = copyOfKey();
-    for (const [timing, stderr, log] of [
-      ["default", "", LOG],
-      [undefined, `zkp-network: ${notice}\n`, LOG],
-      ["uniform", "", ""],
-      [undefined, "", ""],
+  test(`${place}: a cache is uniform by default, and none beside the key changes the timing`, needs, () => {
+    for (const [options, isFastest] of [
+      [{}, false],
+      [{ timing: "default" }, false],
+      [FASTEST, true],
+      [{ references: [testdata("product.wtns")] }, true],
     ]) {
-      const prepare = `await zkp.prepareKey(key, ${text({ timing, saveTo: `${key}.prepared` })});`;
-      assert.deepEqual(run(prepare.repeat(2), env, key), { stdout: "", stderr });
-      assert.equal(run("await prove(); await prove(uniform);", env, key).stdout, log);
+      const key = copyOfKey();
+      const prepare = `await zkp.prepareKey(key, ${text({ ...options, saveTo: `${key}.prepared` })});`;
+      assert.equal(run(prepare.repeat(2), env, key).stderr, isFastest ? NOTICE : "");
+      const { stderr } = run("await prove(); await prove();", env, key);
+      assert.equal(UNUSED_CACHE.test(stderr), isFastest);
+      assert.match(stderr.replace(UNUSED_CACHE, ""), WARNING);
+      assert.equal(run("await prove(fastest);", env, key).stderr, "");
     }
   });
 
-  test(`${place}: a key that was prepared as uniform stays so after it has left the memory`, needs, () => {
-    const script = `for (const file of [key, require("fs").readFileSync(key)]) { await zkp.prepareKey(file, uniform); await prove({}, file); }`;
-    assert.equal(run(script, { ...env, ZKP_CACHE_MB: "0" }).stdout, "");
+  test(`${place}: a key that was prepared for "fastest" has that timing for calls that name none`, needs, () => {
+    const prepare = `await zkp.prepareKey(file, { references: [${text(testdata("product.wtns"))}] });`;
+    const script = `for (const file of [key, require("fs").readFileSync(key)]) { ${prepare} await prove({}, file); }`;
+    assert.equal(run(script, env).stderr, NOTICE);
+    for (const next of ["prove(uniform)", `prove({}, ${text(copyOfKey())})`, "zkp.prepareKey(key).then(() => prove())"]) {
+      const { stderr } = run(`await zkp.prepareKey(key, fastest); await ${next};`, env);
+      assert.match(stderr.replace(NOTICE, "").replace(UNUSED_CACHE, ""), WARNING, next);
+    }
   });
 
   test(`${place}: a uniform witness is that of snarkjs`, needs, () => {
-    const script = `const file = { type: "mem" }; await zkp.wtns.calculate(inputs, wasm, file, uniform); console.log(file.data.join());`;
+    const script = `const file = { type: "mem" }; await zkp.wtns.calculate(inputs, wasm, file); console.log(file.data.join());`;
     const { stdout, stderr } = run(script, env);
-    assert.equal(stdout, `${readFileSync(testdata("product.wtns")).join()}\n`);
+    assert.equal(stdout, `${LOG}${readFileSync(testdata("product.wtns")).join()}\n`);
     assert.match(stderr, WARNING);
   });
 }
 
 test("a worker thread inherits the timing, also if it has other settings", withAddon, () => {
   const inWorker = `const zkp = require(${text(main)}); zkp.configure({}); zkp.groth16.fullProve(...require("worker_threads").workerData);`;
-  const { stdout, stderr } = run(`zkp.configure(uniform);
+  const { stdout, stderr } = run(`zkp.configure(fastest);
     new (require("worker_threads").Worker)(${text(inWorker)}, { eval: true, workerData: [inputs, wasm, key] });`);
-  assert.equal(stdout, "");
-  assert.match(stderr, WARNING);
+  assert.deepEqual([stdout, stderr], [LOG, ""]);
 });
 
 test("an unknown timing is an error in each call", () => {
@@ -123,14 +147,30 @@ test("an unknown timing is an error in each call", () => {
   assert.equal(run(script, { ZKP_TIMING: "Uniform" }).stdout, "wrong_arguments\n".repeat(6));
 });
 
-test("a traced witness and a preparation without effect are refused", inProcess, () => {
-  const script = `await zkp.groth16.fullProve(inputs, wasm, key, null, { logSetSignal() {} }, uniform).catch(showCode);
-    zkp.configure({ url: "http://127.0.0.1:0" });
-    await zkp.prepareKey(key, uniform).catch(showCode);`;
-  assert.equal(run(script).stdout, "no_prover\n".repeat(2));
+test('a witness that cannot be uniform is refused only if "uniform" is named', inProcess, () => {
+  const trace = "logSetSignal() {}";
+  assert.deepEqual(run(`await calculate({ ${trace} }); await calculate({ ...uniform, ${trace} }).catch(showCode);`), {
+    stdout: `${LOG}no_prover\n`,
+    stderr: "",
+  });
+  const source =
+    "pragma circom 2.0.0; template T() { signal input x; signal input y; signal output z; z <== x * y; } component main = T();";
+  const other = text(compileTextInto(scratchFolder(), "other", source, "--prime", "secq256r1").wasm);
+  const { stdout, stderr } = run(`for (const options of [{}, {}, uniform]) await calculate(options, ${other}).catch(showCode);`);
+  assert.equal(stdout, "no_prover\n");
+  assert.match(stderr, /^zkp-network: The time of the witness program can reveal its inputs, because .* prime .*\n$/);
 });
 
-test('a preparation in idle time has the timing "default" and the program', withAddon, async (context) => {
+test("the addon gets the timing of a proof from a witness", withAddon, async () => {
+  const [{ AddonProver }, addon, timings] = [await load("provers/node/addon_prover.ts"), interop(addonPath), []];
+  const prove = (key, witness, timing) => (timings.push(timing), addon.prove(key, witness, timing));
+  const native = new AddonProver({ ...addon, prove }, { proofsAtOnce: 1, verificationsAtOnce: 1, cacheBytes: 2 ** 30 });
+  const witness = readFileSync(testdata("product.wtns"));
+  for (const options of [{}, FASTEST]) await native.prove(witness, zkey, options);
+  assert.deepEqual(timings, ["uniform", "fastest"]);
+});
+
+test("a preparation in idle time is uniform, and has the program", withAddon, async (context) => {
   const [{ AddonProver }, addon] = [await load("provers/node/addon_prover.ts"), interop(addonPath)];
   let idle;
   const prepareInIdleTime = (...args) => (idle = { key: args[0], program: args[4], ended: addon.prepareInIdleTime(...args) }).ended;
@@ -140,7 +180,7 @@ test('a preparation in idle time has the timing "default" and the program', with
   const alive = setInterval(() => {}, 1000); // The preparation does not keep the event loop alive.
   context.after(() => clearInterval(alive));
   await idle.ended;
-  assert.deepEqual([addon.checkCache(idle.key), addon.timingOf(idle.key), Boolean(idle.program)], [true, "default", true]);
+  assert.deepEqual([addon.checkCache(idle.key), addon.cacheTiming(idle.key), Boolean(idle.program)], [true, "uniform", true]);
 });
 
 test("a uniform registration sends its timing", async (context) => {
@@ -199,6 +239,7 @@ for (const [name, submit] of Object.entries(SUBMISSIONS)) {
   test(`${name}: a visitor's uniform task has the timing, and names no version`, async (context) => {
     const { client, requests, lastTask } = await startGateway(context);
     for (const [variable, timing, isSent] of [
+      ["", undefined, false],
       ["", "uniform", true],
       ["uniform", undefined, true],
       ["uniform", "default", false],
@@ -236,17 +277,18 @@ test("a share has no timing", async (context) => {
   }
 });
 
-test("onWarning hears once for each circuit that the time of its witness varies", async (context) => {
+test("whoever demands uniform work hears once for each circuit that the time of its witness varies", async (context) => {
   const gateway = await startGateway(context);
   for (const [index, call] of [SUBMISSIONS.prove, SUBMISSIONS.proveWitness, SUBMISSIONS.proveMany].entries()) {
     const [circuit, onWarning] = [`varies@${index}`, context.mock.fn()];
-    for (const [varies, count] of [
-      [false, 0],
-      [true, 1],
-      [true, 1],
+    for (const [varies, options, count] of [
+      [false, UNIFORM, 0],
+      [true, {}, 0],
+      [true, UNIFORM, 1],
+      [true, UNIFORM, 1],
     ]) {
       gateway.task = { ...completed, circuit, witness_time_varies: varies };
-      await call(gateway.client, { ...UNIFORM, onWarning });
+      await call(gateway.client, { ...options, onWarning });
       assert.equal(onWarning.mock.callCount(), count);
     }
     assert.match(onWarning.mock.calls[0].arguments[0], new RegExp(`^${circuit}: .*can reveal its inputs`));

@@ -213,7 +213,6 @@ test("prepareKey() saves a cache, which the key then finds beside it", withWasm,
   const seen = [];
   const options = { r1cs, wasm, saveTo: `${next}.prepared`, onProgress: (fraction) => seen.push(fraction) };
   assert.equal(await prepareKey(key, options), true);
-  warn.mock.resetCalls(); // The preparation has said what the timing "fastest" reveals.
   assert.equal(seen.at(-1), 1);
   assert.deepEqual(readdirSync(dirname(next)).sort(), ["circuit.zkey", "circuit.zkey.prepared"]);
   for (const prepared of [key, next]) {

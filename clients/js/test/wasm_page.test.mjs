@@ -121,7 +121,6 @@ test("cacheKeys keeps a key and its cache for later pages, until the key changes
   assert.deepEqual([await visit({}), entries.size], [[true, ["GET"]], 0]);
   assert.deepEqual(await visit(), [true, ["GET"]]);
   assert.equal(await (await newPage({ cacheKeys: true })).prepareKey(key), true);
-  warn.mock.resetCalls(); // The preparation has said what the timing "fastest" reveals.
   assert.deepEqual(await visit(), [true, ["HEAD", "HEAD"]]);
   assert.deepEqual(
     [...entries.keys()].map((name) => name.replace(/ http.*\//, ": ")),
@@ -166,8 +165,7 @@ test("a cache from a URL outlasts a cancellation, and can be kept", withWasm, as
   const warn = context.mock.method(console, "warn", () => {});
   const key = serve("named.zkey", zkeyBytes, { ETag: '"1"' });
   const maker = await newPage({ cacheKeys: true });
-  await maker.prepareKey(key, { wasm: "product.wasm", references: [{ x: 1, y: 2 }] });
-  warn.mock.resetCalls(); // The preparation has said what the timing "fastest" reveals.
+  await maker.prepareKey(key, { wasm: "product.wasm" });
   const [, [stored]] = entries.values();
   const cache = serve("named.prepared", new Uint8Array(stored), { ETag: '"1"' });
   entries.clear();

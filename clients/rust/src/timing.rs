@@ -10,11 +10,11 @@ use crate::{Error, Reason, Result};
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Timing {
-    /// A preparation of the key does not make the time reveal more.
+    /// This means uniform work, and demands nothing of a network.
     Default,
-    /// A prepared key skips all work that the witness allows, which reveals the most.
+    /// A proof skips all work that its witness allows, so its time can reveal private inputs.
     Fastest,
-    /// The work is the same for all inputs.
+    /// The work is the same for all inputs. This is the default.
     Uniform,
 }
 
@@ -29,7 +29,7 @@ impl FromStr for Timing {
 
     fn from_str(name: &str) -> Result<Self> {
         serde_json::from_value(name.into()).map_err(|_| {
-            let expected = r#""default", "fastest" or "uniform""#;
+            let expected = r#""uniform" or "fastest""#;
             Error::invalid(
                 Reason::WrongArguments,
                 None,

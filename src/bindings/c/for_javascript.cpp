@@ -77,6 +77,12 @@ zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
   });
 }
 
+const char* zkp_js_cache_timing(const zkp_key* key) {
+  const auto in_use = key->held.cache->in_use();
+  // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the names are literals
+  return in_use.ok() ? name_of((*in_use)->cache.timing()).data() : "";
+}
+
 unsigned zkp_js_needed_mib(const zkp_key* key) { return key->needed_mib; }
 
 zkp_error* zkp_js_verification_key(const void* excerpt, size_t size, zkp_buffer** key_json) {

@@ -14,11 +14,15 @@
 
 extern "C" {
 
-// Outputs the warning of zkp_program_make_uniform(), or nothing. The program does not become
-// uniform, because calls with different timings share it.
+// Translates the program like zkp_program_make_uniform(), and outputs its warning, or nothing.
 ZKP_FOR_JAVASCRIPT(zkp_js_timing_warning)
 zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
                                  zkp_buffer** warning);
+
+// Returns the timing for which the key's cache was made, or "" if it has none. The string is valid
+// forever.
+ZKP_FOR_JAVASCRIPT(zkp_js_cache_timing)
+const char* zkp_js_cache_timing(const zkp_key* key);
 
 // Returns a memory limit that has room for the .r1cs of the key's last preparation, or 0 if its
 // limit was enough.

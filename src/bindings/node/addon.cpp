@@ -18,7 +18,7 @@ namespace zkp::bindings::node {
 namespace {
 
 // Increment this when the functions change: the addon and its client are in different packages.
-constexpr std::uint32_t kInterfaceVersion = 10;
+constexpr std::uint32_t kInterfaceVersion = 11;
 
 using Error = std::unique_ptr<zkp_error, decltype(&zkp_error_free)>;
 using Buffer = std::unique_ptr<zkp_buffer, decltype(&zkp_buffer_free)>;
@@ -216,7 +216,7 @@ napi_value prepare(CallArguments& arguments) {
 
 // A preparation that nobody has asked for must reveal nothing, by references or by the time of proofs.
 napi_value prepare_in_idle_time(CallArguments& arguments) {
-  return start_preparation(arguments, {}, {.in_idle_time = true, .timing = "default"});
+  return start_preparation(arguments, {}, {.in_idle_time = true, .timing = "uniform"});
 }
 
 napi_value needed_mib(CallArguments& arguments) {
@@ -265,11 +265,11 @@ napi_value save_cache(CallArguments& arguments) {
 
 // --- timing ---
 
-napi_value timing_of(CallArguments& arguments) {
+napi_value cache_timing(CallArguments& arguments) {
   const auto key = arguments.resource<zkp_key>(0);
   if (!arguments.ok()) return nullptr;
   napi_value name = nullptr;
-  napi_create_string_utf8(arguments.env(), zkp_key_timing(key.get()), NAPI_AUTO_LENGTH, &name);
+  napi_create_string_utf8(arguments.env(), zkp_js_cache_timing(key.get()), NAPI_AUTO_LENGTH, &name);
   return name;
 }
 
@@ -405,7 +405,7 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<check_cache>("checkCache"),
       method<check_safety>("checkSafety"),
       method<save_cache>("saveCache"),
-      method<timing_of>("timingOf"),
+      method<cache_timing>("cacheTiming"),
       method<timing_warning>("timingWarning"),
       method<calculate_witness>("calculateWitness"),
       method<prove>("prove"),

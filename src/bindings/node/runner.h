@@ -26,8 +26,8 @@ struct CallOptions {
   std::stop_source stop = {};
   // If set, the call runs on one low-priority thread, and pauses during other calls (idle_time.h).
   bool in_idle_time = false;
-  // Each job has a timing, so ZKP_TIMING makes no shared key uniform. JavaScript reads that variable.
-  std::string timing = "default";
+  // Each job names a timing, because JavaScript reads ZKP_TIMING itself.
+  std::string timing = "uniform";
   bool reduce_inputs = false;  // JavaScript reads ZKP_REDUCE_INPUTS too.
 };
 

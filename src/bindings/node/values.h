@@ -74,9 +74,9 @@ class CallArguments {
   bool is_text(std::size_t index) const;
   std::shared_ptr<Bytes> text(std::size_t index);
   std::string path(std::size_t index);
-  // Returns "default" if the argument is `undefined`.
+  // Returns "uniform" if the argument is `undefined`.
   std::string timing(std::size_t index) {
-    return has_type(index, napi_undefined) ? "default" : path(index);
+    return has_type(index, napi_undefined) ? "uniform" : path(index);
   }
   std::size_t size(std::size_t index);
   napi_value function(std::size_t index);

@@ -97,7 +97,7 @@ zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const zkp_program* program, 
     ZKP_CHECK(require(key, "key"));
     ZKP_TRY(const auto file, borrow(wtns, size, zkp::files::Kind::wtns, "wtns"));
     ZKP_TRY(auto job, default_job());
-    if (is_uniform || key->held.cache->timing() == Timing::uniform) job.timing = Timing::uniform;
+    job.timing = is_uniform ? Timing::uniform : Timing::fastest;
     if (program != nullptr) job.ranges = program->program->ranges();
     return driver.begin(*key->held.key, file.bytes(), executors, std::move(job));
   };

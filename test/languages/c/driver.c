@@ -110,8 +110,6 @@ static int load(void) {
     return 0;
   failed_as("flaw", zkp_key_check_safety(key));
   failed_as("flaw", zkp_key_check_cache(key));
-  if (program != NULL && strcmp(zkp_key_timing(key), "uniform") == 0)
-    failed_as("flaw", zkp_program_make_uniform(program, job));
   zkp_job_free(job);
   return 1;
 }

@@ -357,13 +357,14 @@ def test_proves_during_an_exit_that_starts_no_threads():
     assert run(sys.executable, "-c", script, *PRODUCT) == "178 False\n"
 
 
-def test_kept_and_pickled_circuits_do_not_lose_the_uniform_timing():
+def test_kept_and_pickled_circuits_have_their_own_timing():
     arguments = ({"x": 5, "y": 7}, TOP / "src/bindings/c/testdata/skip.wasm", PRODUCT[1])
-    zkp_network.full_prove(*arguments)
+    zkp_network.full_prove(*arguments, timing="fastest")
     with pytest.warns(zkp_network.ZkpWarning, match="can reveal its inputs"):
-        zkp_network.full_prove(*arguments, timing="uniform")
-    circuit = zkp_network.Circuit(None, PRODUCT[1], timing="uniform")
-    assert pickle.loads(pickle.dumps(circuit)).timing == "uniform"
+        zkp_network.full_prove(*arguments)
+    for timing, expected in ((None, "uniform"), ("fastest", "fastest")):
+        circuit = zkp_network.Circuit(None, PRODUCT[1], timing=timing)
+        assert pickle.loads(pickle.dumps(circuit)).timing == expected
 
 
 @pytest.mark.parametrize(("call", "secret"), [("full_prove", {}), ("prove", b""), ("submit", {})])

@@ -26,7 +26,7 @@ export interface NativePreparation {
   cache?: NativeFile;
   saveTo?: string;
   memoryBytes?: number;
-  /** Without it, a new cache is "uniform" for a uniform key, and otherwise "fastest". */
+  /** Without it, a new cache is "uniform", or "fastest" if it has references. */
   timing?: Timing;
   signal?: AbortSignal;
   onProgress?: (progress: number) => void;

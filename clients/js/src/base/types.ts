@@ -92,13 +92,13 @@ export interface UploadOptions {
 }
 
 /**
- * What the time of a proof may reveal about private inputs. With "uniform", the work is the same for all inputs. "default"
- * and "fastest" differ only in how a key is prepared.
+ * What the time of a proof may reveal about private inputs. With "uniform", which is the default, the work is the same for all
+ * inputs. With "fastest", a proof skips all work that its witness allows. "default" means uniform work, and demands nothing of a server.
  */
 export type Timing = "default" | "fastest" | "uniform";
 
 export interface TimingOptions {
-  /** The default is the timing of configure(), or else that of the variable ZKP_TIMING. */
+  /** Without it, the timing of configure() applies, or else that of the variable ZKP_TIMING, or else the work is uniform. */
   timing?: Timing;
 }
 

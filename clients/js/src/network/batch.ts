@@ -9,7 +9,7 @@ import type { CircuitInputs } from "../base/types.js";
 import { JSON_HEADERS, problemToError, randomKey, withJson, type Gateway, type Problem } from "./gateway.js";
 import { inputsForTask } from "./inputs.js";
 import { taskError, optionsAndLabels, proofOf, taskPath, passOnWarnings, type ProveOptions, type Task, type TaskOptions } from "./tasks.js";
-import { explainTimingRefusal, timingOfTask } from "./timing.js";
+import { explainTimingRefusal, timingOfTask, warnIfTimeVaries } from "./timing.js";
 
 const MAX_TASKS = 1000;
 const TARGET_REQUEST_BYTES = 2 ** 20;
@@ -41,9 +41,11 @@ interface Item {
 
 const rejected = (reason: unknown): Outcome => ({ status: "rejected", reason });
 
-function taskOutcome(task: Task, item: Item | undefined, { onWarning }: BatchOptions): Outcome {
-  passOnWarnings(task, onWarning, item?.accepted);
-  return task.result ? { status: "fulfilled", value: proofOf(task, onWarning) } : rejected(taskError(task));
+function taskOutcome(task: Task, item: Item | undefined, options: BatchOptions): Outcome {
+  passOnWarnings(task, options.onWarning, item?.accepted);
+  if (!task.result) return rejected(taskError(task));
+  warnIfTimeVaries(task, options);
+  return { status: "fulfilled", value: proofOf(task) };
 }
 
 function makeItem(request: ProofRequest, index: number, timing: "uniform" | undefined, options: BatchOptions): Item {

@@ -4,7 +4,6 @@ import { reading, ZkpError, type Subject } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
 import { platform, type Content } from "../base/platform.js";
 import { allowsInsecureSetup, reducesInputs } from "../base/settings.js";
-import { chosenTiming } from "../base/timing.js";
 import type { CircuitInputs, InputFile, InputOptions, KeyOptions, Timing, TimingOptions, UploadOptions } from "../base/types.js";
 import { contentOf, toBlob } from "../formats/artifact.js";
 import { toDecimals } from "../formats/inputs.js";
@@ -27,7 +26,10 @@ export interface RegisterOptions extends UploadOptions, InputOptions, KeyOptions
    * them. They replace those of a registered version, and an empty list removes these.
    */
   references?: CircuitInputs[];
-  /** The timing of all proofs of this version. Of a timing that is set for all calls, only "uniform" applies here. */
+  /**
+   * The timing of all proofs of this version. A new version is "uniform" by default, or "fastest" if it has references. Of a timing
+   * that is set for all calls, only "uniform" applies here.
+   */
   timing?: Timing;
 }
 
@@ -76,12 +78,12 @@ export class Client {
    * If a call with an `idempotencyKey` is repeated, it waits for the same task. Rejects with a ZkpError.
    */
   async prove(circuit: string, inputs: CircuitInputs, options: ProveOptions = {}): Promise<NetworkProof> {
-    return proofOf(await this.proveInputs(circuit, inputs, options, "completed"), options.onWarning);
+    return proofOf(await this.proveInputs(circuit, inputs, options, "completed"));
   }
 
   /** The same with a witness (.wtns). A large one is read and sent in parts, and a repeated call sends what is missing. */
   async proveWitness(circuit: string, witness: InputFile | Blob, options: ProveOptions = {}): Promise<NetworkProof> {
-    return proofOf(await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options), options.onWarning);
+    return proofOf(await this.proveFile(circuit, "witness", await reading("wtns", contentOf(witness)), options));
   }
 
   /** Works like prove(), but returns the task's id as soon as the network has stored it. results() has its outcome. */
@@ -124,7 +126,7 @@ export class Client {
    */
   async register(name: string, wasm: InputFile | Blob, zkey: InputFile | Blob, options: RegisterOptions = {}): Promise<string> {
     const { signal, r1cs, sym } = options;
-    const timing = chosenTiming(options.timing) === "uniform" ? "uniform" : options.timing;
+    const timing = timingOfTask(options) ?? options.timing;
     const references = options.references?.map((inputs) => new Blob([JSON.stringify(toDecimals(inputs))]));
     const given = Object.entries({ wasm, zkey, r1cs, sym }).filter(([, file]) => file !== undefined);
     const files = await Promise.all(

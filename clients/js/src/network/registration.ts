@@ -5,6 +5,7 @@ import type { TimingOptions, UploadOptions, ZKArtifact } from "../base/types.js"
 import { nameOf, oncePerFile, plainFileOf } from "../formats/artifact.js";
 import { kindOf } from "../formats/zkey.js";
 import type { Client } from "./client.js";
+import { timingOfTask } from "./timing.js";
 
 export const describeKey = oncePerFile(async (zkey) => ({ digest: `sha256:${await platform().sha256(zkey)}`, ...(await kindOf(zkey)) }));
 
@@ -39,7 +40,7 @@ function register(
     await lastUploads.get(client.url)?.catch(() => {});
     const name = await nameFor(client, zkey, digest);
     // Others share the circuit, so a proof never makes it "fastest".
-    const options = { onUpload, timing: timing === "uniform" ? timing : undefined };
+    const options = { onUpload, timing: timingOfTask({ timing }) };
     return client.register(name, await reading("wasm", plainFileOf(wasm)), await plainFileOf(zkey), options);
   };
   let upload = uploads.get(id);

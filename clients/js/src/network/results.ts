@@ -51,10 +51,10 @@ interface Page {
   has_more: boolean;
 }
 
-function finishedTask(task: Task, cursor: string, { onWarning }: ResultsOptions): FinishedTask {
+function finishedTask(task: Task, cursor: string): FinishedTask {
   const { task_id: taskId, circuit, labels = {}, key_revoked: keyRevoked = false, expires_at: expiresAt } = task;
   const status = task.status as FinishedTask["status"];
-  const outcome = status === "completed" ? task.result?.proof && { result: proofOf(task, onWarning) } : { error: taskError(task) };
+  const outcome = status === "completed" ? task.result?.proof && { result: proofOf(task) } : { error: taskError(task) };
   return { taskId, status, circuit, labels, cursor, keyRevoked, ...(expiresAt && { expiresAt }), ...outcome };
 }
 
@@ -75,7 +75,7 @@ export async function openResults(gateway: Gateway, options: ResultsOptions): Pr
       for (const each of page.results) {
         signal?.throwIfAborted();
         passOnWarnings(each.task, options.onWarning);
-        yield finishedTask(each.task, each.cursor, options);
+        yield finishedTask(each.task, each.cursor);
         await report(each.cursor);
       }
       await report(page.next_cursor);

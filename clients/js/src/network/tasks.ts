@@ -5,7 +5,7 @@ import { ZkpError, type Blame } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
 import type { InputOptions, ProofResult, Timing, UploadOptions } from "../base/types.js";
 import { randomKey, type Gateway } from "./gateway.js";
-import { explainTimingRefusal, warnOfVaryingTime } from "./timing.js";
+import { explainTimingRefusal, warnIfTimeVaries } from "./timing.js";
 
 export type Labels = Record<string, string>;
 
@@ -66,9 +66,8 @@ export function optionsAndLabels({ priority, deadlineSeconds, labels }: TaskOpti
   };
 }
 
-export function proofOf(task: Task, onWarning?: ProveOptions["onWarning"]): NetworkProof {
-  const { result, circuit, task_id, witness_time_varies, key_revoked: keyRevoked, expires_at: expiresAt } = task;
-  if (witness_time_varies) warnOfVaryingTime(circuit, onWarning);
+export function proofOf(task: Task): NetworkProof {
+  const { result, circuit, task_id, key_revoked: keyRevoked, expires_at: expiresAt } = task;
   const { proof, public_signals: publicSignals, receipt } = result!;
   return {
     proof,
@@ -126,6 +125,7 @@ export async function runTask(
     const task = await waitForEnd(gateway, accepted, options);
     passOnWarnings(task, onWarning, accepted);
     if (!task.result) throw taskError(task);
+    warnIfTimeVaries(task, options);
     onProgress?.(1);
     return task;
   } catch (error) {

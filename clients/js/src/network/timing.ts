@@ -1,12 +1,12 @@
 // On a network, the timing belongs to the circuit. A client can only insist on "uniform".
 import { ZkpError } from "../base/errors.js";
 import { warnOnce } from "../base/log.js";
-import { chosenTiming, notUniform } from "../base/timing.js";
+import { chosenTiming, demandsUniform, notUniform } from "../base/timing.js";
 import type { TimingOptions } from "../base/types.js";
 
 /** Returns the member `timing` of a task. With it, the gateway refuses the task unless its circuit is uniform. */
 export const timingOfTask = ({ timing }: TimingOptions): "uniform" | undefined =>
-  chosenTiming(timing) === "uniform" ? "uniform" : undefined;
+  demandsUniform(chosenTiming(timing)) ? "uniform" : undefined;
 
 /** Turns the refusal of a task's timing into the error of a call that cannot be uniform. Other errors stay as they are. */
 export function explainTimingRefusal(error: unknown): unknown {
@@ -18,9 +18,12 @@ export function explainTimingRefusal(error: unknown): unknown {
 
 const circuitsWarnedOf = new Set<string>();
 
-/** Warns once for each version of a circuit. */
-export function warnOfVaryingTime(circuit: string, onWarning: (message: string) => void = warnOnce): void {
-  if (circuitsWarnedOf.has(circuit)) return;
+/** Warns a caller who has demanded uniform work, once for each version of a circuit. Its owner has learnt it at the registration. */
+export function warnIfTimeVaries(
+  { circuit, witness_time_varies }: { circuit: string; witness_time_varies?: boolean },
+  options: TimingOptions & { onWarning?: (message: string) => void },
+): void {
+  if (!witness_time_varies || circuitsWarnedOf.has(circuit) || !timingOfTask(options)) return;
   circuitsWarnedOf.add(circuit);
-  onWarning(`${circuit}: the time of the witness program can reveal its inputs even with the timing "uniform"`);
+  (options.onWarning ?? warnOnce)(`${circuit}: the time of the witness program can reveal its inputs even with the timing "uniform"`);
 }

@@ -43,7 +43,7 @@ function read(receipt: string) {
 
 export const verifyReceipt: Platform["verifyReceipt"] = (result, ca) => {
   const { proof, publicSignals, receipt, circuit, taskId } = result;
-  if (!receipt) throw wrong("there is no receipt: the network signs none");
+  if (!receipt) throw wrong("there is no receipt: the network signs none, or hides the times of this task from this API key");
   const { isSigned, certificate, stated } = read(receipt);
   if (!isSigned) throw wrong("the signature is wrong");
   const signedAt = Date.parse(stated.finished_at);

@@ -20,7 +20,7 @@ const whyNowhere = (): string =>
 
 /**
  * Makes proofs on a server from now on: `configure({ url: "https://proofs.example", key })`. `configure({})` undoes it.
- * Only `timing` stays until a call names another, so that nobody loses "uniform" by accident.
+ * Only `timing` stays until a call names another, so that nobody drops a demand for "uniform" by accident.
  * In Node, this also holds for the worker threads below this thread, unless they call it themselves.
  */
 export function configure(next: Settings): void {

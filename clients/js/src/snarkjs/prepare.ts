@@ -2,7 +2,7 @@ import { orAborted } from "../base/abort.js";
 import { ZkpError } from "../base/errors.js";
 import { platform, whyNoLibrary } from "../base/platform.js";
 import { reducesInputs } from "../base/settings.js";
-import { chosenTiming, notUniform } from "../base/timing.js";
+import { chosenTiming } from "../base/timing.js";
 import type { CircuitInputs, InputFile, InputOptions, Timing, ZKArtifact } from "../base/types.js";
 import { artifactOf, classTag } from "../formats/files.js";
 import { referencesToFiles, readReferences } from "../formats/references.js";
@@ -24,15 +24,15 @@ export interface PrepareOptions extends InputOptions {
    * witness is like them. It is called once, and only if a cache with references has been made.
    */
   onSaving?: (saving: number) => void;
-  /** Uses this cache, such as one from `zkp zkey prepare`, instead of making one. */
+  /** Uses this cache, such as one from `zkp zkey prepare`, instead of making one. It does not change the timing of proofs. */
   cache?: InputFile;
   /** Writes the cache to this file. Processes that load `vote.zkey` by its path use `vote.zkey.prepared`. */
   saveTo?: string | URL;
   /** The memory that the preparation may allocate. The cache has at most half of it. The default is that of ZKP_CACHE_MB. */
   memoryBytes?: number;
   /**
-   * The timing of the key's later proofs. Unless it is chosen here or for all calls, it is "fastest", with which the time of
-   * a proof can reveal private inputs. Only that allows references. A uniform key stays uniform in this process.
+   * The timing of the cache. While the key stays loaded, its proofs have it too, unless they or the settings name one. The default
+   * is "uniform". References need "fastest", with which the time of a proof can reveal private inputs, so it is their default.
    */
   timing?: Timing;
   /** Stops the preparation, and rejects with the signal's reason. */
@@ -69,11 +69,6 @@ function fileIn(options: PrepareOptions, name: "r1cs" | "wasm" | "cache" | "save
   }
 }
 
-function leaveUnprepared(timing?: Timing): false {
-  if (timing !== "uniform" || chosenTiming() === "uniform") return false;
-  throw notUniform("proofs are not made in this process, so give the timing to configure() or to each proof");
-}
-
 /**
  * Makes the later proofs of a key faster, for as long as it stays loaded. Making a cache takes the
  * time of 10 to 300 proofs. Returns false, and does nothing, if proofs are not made in this process
@@ -90,7 +85,7 @@ export async function prepareKey(zkey: InputFile, options: PrepareOptions = {}):
   const files = referencesToFiles(given, reduceInputs);
   if (typeof saveTo === "object") throw new TypeError("expected a path or a URL in saveTo, got a file in memory");
   signal?.throwIfAborted();
-  if (saveTo === undefined && ["server", "nowhere"].includes((await where()).place)) return leaveUnprepared(timing);
+  if (saveTo === undefined && ["server", "nowhere"].includes((await where()).place)) return false;
 
   const native = await platform().findNative();
   if (!native) throw new ZkpError("no_prover", `This process cannot prepare a key: ${whyNoLibrary()}. Use \`zkp zkey prepare\``);

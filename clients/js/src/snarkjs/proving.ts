@@ -6,7 +6,7 @@ import { logging, warnOnConsole } from "../base/log.js";
 import type { NativeProof, NativeProver } from "../base/platform.js";
 import { reducesInputs } from "../base/settings.js";
 import { expectSystem, type ProofBySystem, type System } from "../base/systems.js";
-import { checkTiming, chosenTiming } from "../base/timing.js";
+import { chosenTiming } from "../base/timing.js";
 import type { CircuitInputs, InputFile, Logger, ProofResult, ProverOptions, Timing, ZKArtifact } from "../base/types.js";
 import { bytesOf, oncePerFile, plainFileOf } from "../formats/artifact.js";
 import { artifactOf } from "../formats/files.js";
@@ -17,11 +17,12 @@ import { describeKey, withCircuit } from "../network/registration.js";
 import type { ProveOptions } from "../network/tasks.js";
 import { findProvingKeyFlaws, warnOfKey } from "../provers/flaws.js";
 import { asErrorOfSnarkjs } from "../provers/witness/calculate.js";
+import { isTraced, reducedInputs, witnessOf, type WitnessOptions } from "../provers/witness/choose.js";
 import { offerCurve } from "./curve/global_curve.js";
 import { offerSecondCurve } from "./curve/second_curve.js";
 import { namingMissing } from "./explain.js";
 import { chooseProver } from "./place.js";
-import { isTraced, printLog, reducedInputs, witnessOf, type WitnessOptions } from "./wtns.js";
+import { printLog } from "./wtns.js";
 
 type Result = ProofResult<ProofBySystem[System]>;
 
@@ -78,8 +79,7 @@ async function run(system: System, job: Job, given: unknown, logger?: Logger | n
   const { singleThread, signal, onProgress, onUpload, timing: own } = (given ?? {}) as ProverOptions;
   // Options are easily passed in the logger's place. A logger may have a method with this name.
   const misplaced = (logger as { timing?: unknown } | null | undefined)?.timing;
-  const asked = [own, job.timing, typeof misplaced === "string" ? misplaced : undefined].map((value) => checkTiming(value));
-  const timing = asked.includes("uniform") ? "uniform" : chosenTiming(asked.find(Boolean));
+  const timing = chosenTiming(own, job.timing, typeof misplaced === "string" ? misplaced : undefined);
   signal?.throwIfAborted();
   let reached = -1;
   const grow = (fraction: number) => fraction > reached && !signal?.aborted && onProgress?.((reached = fraction));
@@ -111,7 +111,7 @@ async function fullProve(
   const warnings = new Set<string>();
   const warn = (warning: string) => void warnings.add(warning);
   let reader: InputReader | undefined; // A server warns about the inputs itself.
-  const ownWitness = ({ timing }: ProverOptions) => witnessOf(inputs, artifactOf(wasmFile), { ...options, timing, reduceInputs });
+  const ownWitness = ({ timing }: ProverOptions) => witnessOf(inputs, artifactOf(wasmFile), printLog, { ...options, timing, reduceInputs });
   const job: Job = {
     zkey: zkeyFileName,
     wasm: wasmFile,

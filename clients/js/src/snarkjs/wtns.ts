@@ -1,75 +1,18 @@
-import { BN254, type CurveParameters } from "../base/curves.js";
-import { blameOf, faultIn, reading } from "../base/errors.js";
-import { warnOnConsole } from "../base/log.js";
-import { checkReport, platform, type NativeProver } from "../base/platform.js";
-import { reducesInputs } from "../base/settings.js";
-import { chosenTiming, notUniform } from "../base/timing.js";
-import type { CircuitInputs, InputFile, InputOptions, Logger, OutputFile, TimingOptions, Untyped, WitnessTrace, ZKArtifact } from "../base/types.js";
-import { blobOf, bytesOf } from "../formats/artifact.js";
-import { curveInHead, curveOfProgram } from "../formats/curve_of_file.js";
+import { faultIn, reading } from "../base/errors.js";
+import { checkReport } from "../base/platform.js";
+import type { CircuitInputs, InputFile, Logger, OutputFile, Untyped, WitnessTrace } from "../base/types.js";
+import { blobOf } from "../formats/artifact.js";
 import { fromWords } from "../formats/field.js";
 import { artifactOf, writerOf } from "../formats/files.js";
-import { copyOf, InputReader } from "../formats/inputs.js";
+import { copyOf } from "../formats/inputs.js";
 import { Sections } from "../formats/sections.js";
-import { WorkerRefused } from "../provers/wasm/host.js";
-import { asErrorOfSnarkjs, calculateWitness, isGraph, toWtns } from "../provers/witness/calculate.js";
-import { calculateUniformly } from "../provers/witness/uniform.js";
+import { asErrorOfSnarkjs } from "../provers/witness/calculate.js";
+import { witnessOf, type WitnessOptions } from "../provers/witness/choose.js";
 import { verdictOf } from "../provers/zkp.js";
 import { calculateExplained, namingMissing, reportOnWitness, type Explanation, type SourceOptions } from "./explain.js";
 
-/** As in snarkjs. A program gets the memory that it needs, whatever `memorySize` says. */
-export interface WitnessOptions extends WitnessTrace, TimingOptions, InputOptions {
-  sanityCheck?: boolean;
-  memorySize?: number;
-}
-
 /** Where snarkjs prints circom's log(). */
 export const printLog = (line: string): void => console.log(line);
-
-/** Only JavaScript's calculator can call these functions. */
-export const isTraced = (options?: WitnessOptions): boolean =>
-  Boolean(options?.logGetSignal || options?.logSetSignal || options?.logStartComponent || options?.logFinishComponent);
-
-/** Returns a warning for each input that was reduced. Unless the curve is known, it may read the program to find the prime. */
-export async function reducedInputs(inputs: InputReader, wasm: InputFile, known?: CurveParameters): Promise<string[]> {
-  if (inputs.outside(BN254.r).length === 0) return []; // That is the smaller prime.
-  return inputs.reducedBy((known ?? (await bytesOf(wasm).then(curveOfProgram, () => BN254))).r, true);
-}
-
-async function calculateInEngine(inputs: CircuitInputs, wasm: Uint8Array, options: WitnessOptions): Promise<Uint8Array> {
-  return toWtns(await calculateWitness(inputs, wasm, { ...options, log: printLog }));
-}
-
-async function calculateWithProver(prover: NativeProver, inputs: CircuitInputs, wasm: ZKArtifact, reduceInputs: boolean): Promise<Uint8Array> {
-  const reader = new InputReader(inputs);
-  const warn = async (curve?: CurveParameters) => reduceInputs && (await reducedInputs(reader, wasm, curve)).forEach(warnOnConsole);
-  const file = await prover.calculateWitness(JSON.stringify(reader.decimals), wasm, printLog, { reduceInputs }).catch(async (error: unknown) => {
-    if (blameOf(error).reason === "unsatisfied") await warn();
-    throw error;
-  });
-  await warn(curveInHead(file));
-  return new Uint8Array(file.buffer, file.byteOffset, file.length); // A Buffer would not do, because its slice() does not copy.
-}
-
-/**
- * Returns a .wtns file. Only one calculator runs the program, and its error is that of the call. That is the prover, unless it
- * declines before it begins: it has read another prime in the file, or the page may start no web worker.
- */
-export async function witnessOf(inputs: CircuitInputs, wasm: ZKArtifact, given?: WitnessOptions): Promise<Uint8Array> {
-  const options = { ...given, reduceInputs: reducesInputs(given) };
-  if (chosenTiming(options.timing) === "uniform") {
-    if (isTraced(options)) throw notUniform("the options ask to trace the witness");
-    return calculateUniformly(inputs, wasm, options);
-  }
-  const prover = isTraced(options) ? undefined : await platform().findNative();
-  if (!prover) return calculateInEngine(inputs, await reading("wasm", bytesOf(wasm)), options);
-  return calculateWithProver(prover, inputs, wasm, options.reduceInputs).catch(async (error: unknown) => {
-    if (blameOf(error).reason !== "unsupported_curve" && !(error instanceof WorkerRefused)) throw error;
-    const program = await reading("wasm", bytesOf(wasm));
-    if (isGraph(program)) throw error;
-    return calculateInEngine(inputs, program, options);
-  });
-}
 
 /** Writes a .wtns file that only its owner can read, or sets `data` of a file in memory. */
 export async function calculate(
@@ -80,7 +23,7 @@ export async function calculate(
 ): Promise<void> {
   const write = writerOf(wtnsFileName);
   const [inputs, wasm] = [copyOf(input), artifactOf(wasmFileName)];
-  await write(await witnessOf(inputs, wasm, options).catch(asErrorOfSnarkjs).catch(namingMissing(inputs, wasm)));
+  await write(await witnessOf(inputs, wasm, printLog, options).catch(asErrorOfSnarkjs).catch(namingMissing(inputs, wasm)));
 }
 
 export interface DebugOptions extends WitnessOptions, SourceOptions {

@@ -21,7 +21,6 @@ class _Job[T]:
     def __init__(self, threads: int, on_progress: Progress | None, stop: Stop, warns: bool) -> None:
         (self._handle,) = call("job_new", outputs=("job",))
         functions()["job_set_threads"](self._handle, threads)
-        call("job_set_timing", self._handle, b"default")  # A Circuit has read ZKP_TIMING, and its key and program have the timing.
         self._on_progress, self._stop, self._warns = on_progress, stop, warns
         self._is_of_main_thread = threading.current_thread() is threading.main_thread()
         self.results: list[T] = []

@@ -49,8 +49,8 @@ class Circuit:
     """A witness program and a proving key, which are loaded and checked once. Threads may share it.
 
     `wasm` may be None if all proofs are made from witnesses. An unsafe key gives a ZkpWarning. `threads` limits the threads of
-    each call; 0 means all cores. With `timing="uniform"`, the work is the same for all inputs, and a program for which that fails gives
-    a ZkpWarning. The default is the variable ZKP_TIMING. A uniform cache beside the key has the same effect.
+    each call; 0 means all cores. The work is the same for all inputs, unless `timing`, or else the variable ZKP_TIMING, is "fastest". A
+    program whose time can depend on its inputs all the same gives one ZkpWarning, with its first witness.
 
     The methods that calculate release the GIL, and end at Ctrl-C. They call `on_progress` on other threads, one call at a time.
     If `cancel` is set, they raise CancelledError, and after `timeout` seconds TimedOutError. Their coroutines call `on_progress` in
@@ -75,17 +75,10 @@ class Circuit:
             except ZkpError as flaw:
                 if flaw.code != harmless:
                     warnings.warn(str(flaw), ZkpWarning, stacklevel=2)
-        if self._program is not None and self.timing == "uniform":
-            try:
-                run_job(functools.partial(call, "program_make_uniform", self._program), threads, None, Stop())
-            except ZkpError as flaw:
-                if flaw.code != "variable_time":
-                    raise
-                warnings.warn(str(flaw), ZkpWarning, stacklevel=2)
 
     @property
     def timing(self) -> Timing:
-        """The timing of this circuit's proofs. It is "fastest" only if the key has such a cache."""
+        """The timing of this circuit's proofs. It is "uniform" or "fastest"."""
         timing: Timing = functions()["key_timing"](self._key).decode()
         return timing
 
@@ -163,12 +156,12 @@ class Circuit:
             **vars(self),
             "_program": self._program and self._paths[0],
             "_key": self.verification_key(),
-            "_is_uniform": self.timing == "uniform",
+            "_timing": self.timing,
         }
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         zkey = state["_paths"][-1]
-        loaded = _circuit_of(state["_program"], zkey, "uniform" if state.pop("_is_uniform", False) else None, state["_threads"])
+        loaded = _circuit_of(state["_program"], zkey, state.pop("_timing"), state["_threads"])
         if loaded.verification_key() != state["_key"]:
             raise make_error("invalid_argument", f"{zkey}: the file has changed since the pickled Circuit loaded it", "mismatch", "zkey")
         vars(self).update(state, _program=loaded._program, _key=loaded._key)

@@ -21,7 +21,7 @@ from ._results import OnCursor, Reader
 from ._stop import Stop
 from ._switches import allows_insecure_setup, reduces_inputs
 from ._tasks import FinishedTask, NetworkResult, failure_of, result_of, warn_about
-from ._timing import Timing, chosen_timing, warn_if_time_varies
+from ._timing import Timing, demanded_timing, warn_if_time_varies
 from ._uploads import Uploads
 from ._values import File, Inputs, Progress, encode_inputs, wrong_input
 
@@ -52,7 +52,7 @@ def _request(
     circuit: str, priority: int | None, deadline_s: int | None, labels: Mapping[str, str] | None, timing: Timing | None
 ) -> dict[str, Any]:
     options = {name: value for name, value in (("priority", priority), ("deadline_s", deadline_s)) if value is not None}
-    optional = {"options": options, "labels": dict(labels or {}), "timing": "uniform" if chosen_timing(timing) == "uniform" else None}
+    optional = {"options": options, "labels": dict(labels or {}), "timing": demanded_timing(timing)}
     return {"circuit_type": circuit, **{name: value for name, value in optional.items() if value}}
 
 
@@ -99,10 +99,11 @@ class Client:
     ) -> str:
         """Registers a circuit, and returns its version, such as "vote@1". The same files get the same version again.
 
-        `timing` holds for all proofs of the version. Of the variable ZKP_TIMING, only "uniform" applies here. A key with which anyone
-        can forge proofs is refused, unless a test passes `allow_insecure_setup` or sets ZKP_ALLOW_INSECURE_SETUP=true.
+        `timing` holds for all proofs of the version, and is "uniform" by default. Of the variable ZKP_TIMING, only "uniform" applies here.
+        A key with which anyone can forge proofs is refused, unless a test passes `allow_insecure_setup` or sets
+        ZKP_ALLOW_INSECURE_SETUP=true.
         """
-        timing = "uniform" if chosen_timing(timing) == "uniform" else timing
+        timing = demanded_timing(timing) or timing
         path, stop = _circuit_path(name), Stop(cancel, self._seconds(timeout))
         if allows_insecure_setup(allow_insecure_setup):
             path += "?allow_insecure_setup=true"

@@ -7,7 +7,10 @@ from typing import Any, Literal, cast, get_args
 from ._errors import ZkpWarning, make_error
 
 Timing = Literal["default", "fastest", "uniform"]
-"""What the time of a proof may reveal about private inputs. With "uniform", the work is the same for all inputs."""
+"""What the time of a proof may reveal about private inputs. With "uniform", which is the default, the work is the same for all inputs.
+
+With "fastest", a proof skips all work that its witness allows. "default" means uniform work, and demands nothing of a network.
+"""
 
 _warned_circuits: dict[str, object] = {}
 
@@ -16,8 +19,13 @@ def chosen_timing(own: Timing | None) -> Timing:
     """Returns the call's own timing, or else that of the variable ZKP_TIMING."""
     name, timing = ("ZKP_TIMING", os.environ.get("ZKP_TIMING") or "default") if own is None else ("timing", own)
     if timing not in get_args(Timing):
-        raise make_error("invalid_argument", f'{name} is {timing!r}, expected "default", "fastest" or "uniform"', "wrong_arguments")
+        raise make_error("invalid_argument", f'{name} is {timing!r}, expected "uniform" or "fastest"', "wrong_arguments")
     return cast("Timing", timing)
+
+
+def demanded_timing(own: Timing | None) -> Timing | None:
+    """Returns "uniform" if the caller has named it. No other timing is demanded of a network."""
+    return "uniform" if chosen_timing(own) == "uniform" else None
 
 
 def warn_if_time_varies(task: dict[str, Any], stacklevel: int) -> None:

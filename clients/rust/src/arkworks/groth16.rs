@@ -30,8 +30,8 @@ type Original<E, QAP> = ark_groth16::Groth16<E, QAP>;
 ///
 /// # Panics
 ///
-/// Where libzkp proves, it panics if memory runs out, if it finds that a point of the key is not on its
-/// curve, or if the variable `ZKP_TIMING` is `uniform`, which it cannot keep.
+/// Where libzkp proves, it panics if memory runs out, or if it finds that a point of the key is not on
+/// its curve.
 pub struct Groth16<E: Pairing, QAP: R1CSToQAP = LibsnarkReduction>(PhantomData<(E, QAP)>);
 
 impl<E: Pairing, QAP: R1CSToQAP> Groth16<E, QAP> {

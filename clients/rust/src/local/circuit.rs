@@ -21,7 +21,7 @@ impl Circuit {
         let (path, mut program) = (c_path(wasm.as_ref())?, Owned::default());
         // SAFETY: The path ends with a zero, and the output is a valid place.
         unsafe { check(ffi::zkp_program_open(path.as_ptr(), ptr::null(), &mut program.0)) }?;
-        Self { program, ..Self::open_key(zkey)? }.with_timing_of_key()
+        Ok(Self { program, ..Self::open_key(zkey)? })
     }
 
     /// Loads only a `.zkey`, for proofs from witnesses.
@@ -47,12 +47,12 @@ impl Circuit {
             }
             check(ffi::zkp_key_from_memory(zkey.as_ptr(), zkey.len(), ptr::null(), &mut key.0))?;
         }
-        Self { key, program }.with_warnings().with_timing_of_key()
+        Ok(Self { key, program }.with_warnings())
     }
 
-    /// Gives all calls [`Timing::Uniform`], and logs a warning if the time of the witness program can
-    /// still reveal its inputs. Loading does this itself if the key has a uniform cache, or if the
-    /// process starts with `ZKP_TIMING=uniform`.
+    /// Makes `ZKP_TIMING=fastest` have no effect on this circuit, and translates its witness program
+    /// now, which the first uniform call would do otherwise. Logs a warning if the time of that
+    /// program can still reveal its inputs.
     pub fn uniform(self) -> Result<Self> {
         // SAFETY: The key is alive.
         unsafe { ffi::zkp_key_make_uniform(self.key.0) };
@@ -75,7 +75,7 @@ impl Circuit {
     pub fn timing(&self) -> Timing {
         // SAFETY: The key is alive, and the name is a static text that ends with a zero.
         let name = unsafe { CStr::from_ptr(ffi::zkp_key_timing(self.key.0)) };
-        name.to_string_lossy().parse().unwrap_or(Timing::Default)
+        name.to_string_lossy().parse().unwrap_or(Timing::Uniform)
     }
 
     /// Fails with [`Code::UnsafeKey`] or [`Code::DevelopmentKey`] if the key has a known flaw. An
@@ -132,10 +132,6 @@ impl Circuit {
         // SAFETY: The key is alive, and the output is a valid place.
         unsafe { check(ffi::zkp_key_export_verification_key(self.key.0, &mut json.0)) }?;
         json.parse()
-    }
-
-    fn with_timing_of_key(self) -> Result<Self> {
-        if self.timing() == Timing::Uniform { self.uniform() } else { Ok(self) }
     }
 
     fn with_warnings(self) -> Self {

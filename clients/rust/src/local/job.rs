@@ -59,7 +59,7 @@ impl<'a> Job<'a> {
         self
     }
 
-    /// Sets the timing of each call, unless its circuit is uniform: see [`super::Circuit::uniform`].
+    /// Sets the timing of each call, in place of [`super::Circuit::timing`].
     pub fn timing(self, timing: Timing) -> Self {
         let name = format!("{timing}\0");
         // SAFETY: No call uses the job, because it is not borrowed. The name ends with a zero.

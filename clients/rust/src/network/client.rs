@@ -81,8 +81,8 @@ impl Client {
     }
 
     /// Works like [`Self::register`], and sets the timing of all proofs of the version. Without a
-    /// timing, a uniform one of [`Self::with_timing`] or `ZKP_TIMING` applies, and otherwise the network
-    /// chooses.
+    /// timing, a uniform one of [`Self::with_timing`] or `ZKP_TIMING` applies, and otherwise a new
+    /// version is uniform.
     pub async fn register_with_timing(
         &self,
         name: &str,

@@ -1,15 +1,14 @@
 import type { Connection } from "../../base/connection.js";
 import { curveOf } from "../../base/curves.js";
 import { faultIn, reading, ZkpError } from "../../base/errors.js";
-import { reducesInputs } from "../../base/settings.js";
 import { titleOf } from "../../base/systems.js";
 import { chosenTiming } from "../../base/timing.js";
 import type { CircuitInputs, InputOptions, ProofResult, TimingOptions, UploadProgress, VerificationKey } from "../../base/types.js";
 import { bytesOf, jsonOf } from "../../formats/artifact.js";
+import { curveInHead } from "../../formats/curve_of_file.js";
 import { Reader } from "../../formats/sections.js";
 import { flawsOfVerificationKey, publicFlaws, warnOfKey } from "../../provers/flaws.js";
-import { calculateWitness, isGraph, toWtns, type Witness } from "../../provers/witness/calculate.js";
-import { uniformWitness } from "../../provers/witness/uniform.js";
+import { witnessOf } from "../../provers/witness/choose.js";
 import { Client } from "../client.js";
 import { sealShare, type SealedShare } from "./envelope.js";
 import { readConfig, type Operator, type Operators } from "./operators.js";
@@ -33,9 +32,12 @@ export interface PrivateOptions extends TimingOptions, InputOptions {
 const sum = (numbers: number[]) => numbers.reduce((total, number) => total + number);
 const fromBase64 = (text: string) => Uint8Array.from(atob(text), (letter) => letter.charCodeAt(0));
 
-function publicSignalsOf({ bytes, values }: Witness, key: VerificationKey): string[] {
-  const reader = new Reader(values.slice(bytes, bytes * key.IC.length).buffer, "the witness");
-  return reader.list(key.IC.length - 1, () => String(reader.integer(bytes)));
+/** In the .wtns files of this package, the values have this size on both curves, and follow a header of this size. */
+const [VALUE_BYTES, HEADER_BYTES] = [32, 76];
+
+function publicSignalsOf(wtns: Uint8Array, key: VerificationKey): string[] {
+  const reader = new Reader(wtns.slice(HEADER_BYTES + VALUE_BYTES, HEADER_BYTES + VALUE_BYTES * key.IC.length).buffer, "the witness");
+  return reader.list(key.IC.length - 1, () => String(reader.integer(VALUE_BYTES)));
 }
 
 /** Sends each operator its share, and returns their answers. If one fails, the tasks of the others are cancelled. */
@@ -113,8 +115,6 @@ export async function provePrivately(
     reading("r1cs", bytesOf(files.r1cs)),
     reading("verification_key", jsonOf<VerificationKey>(files.verification_key)),
   ]);
-  // The shares are random, so only the work for the witness depends on the inputs.
-  const calculate = timing === "uniform" || isGraph(program) ? uniformWitness : calculateWitness;
   const system = titleOf(key.protocol) ?? "Groth16";
   if (system !== "Groth16") {
     throw new ZkpError(
@@ -123,13 +123,14 @@ export async function provePrivately(
     );
   }
   warnOfKey(publicFlaws((await flawsOfVerificationKey(key)) ?? []));
-  const witness = await calculate(inputs, program, { reduceInputs: reducesInputs(options) });
+  // The shares are random, so only the work for the witness could depend on the inputs.
+  const witness = await witnessOf(inputs, program, () => {}, { timing, reduceInputs: options.reduceInputs });
   const curve = curveOf(key);
-  if (witness.prime !== curve.r) {
+  if (curveInHead(witness) !== curve) {
     const message = `the witness program of '${circuit}' is not for ${curve.name}, the curve of its verification key`;
     throw faultIn("wasm", "unsupported_curve", message);
   }
-  const plainShares = await split(constraints, toWtns(witness), curve);
+  const plainShares = await split(constraints, witness, curve);
 
   options.signal?.throwIfAborted();
   const seconds = options.deadlineSeconds ?? 600;

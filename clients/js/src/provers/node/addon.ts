@@ -7,7 +7,7 @@ import type { Timing } from "../../base/types.js";
 import { findNativeFile, isInUsualPlace, NATIVE_PACKAGE } from "./native_package.js";
 import { optionalRequire } from "./packages.js";
 
-const INTERFACE_VERSION = 10;
+const INTERFACE_VERSION = 11;
 
 /** Refers to an object in the addon's memory. */
 export interface Handle<Kind extends string = string> {
@@ -17,7 +17,7 @@ export type Bytes = Handle<"bytes">;
 
 /**
  * zkp.node, from src/bindings/node. Each function that returns a promise takes a thread of its own until that settles.
- * Errors have the message of libzkp. `log` and `onPercent` must not throw. A missing timing is "default".
+ * Errors have the message of libzkp. `log` and `onPercent` must not throw. A missing timing is "uniform".
  */
 export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => Promise<Bytes>> {
   readonly interfaceVersion: number;
@@ -71,7 +71,8 @@ export interface Addon extends Record<LibraryFunction, (...inputs: Bytes[]) => P
   checkSafety(key: Handle<"key">): true | Error;
   saveCache(key: Handle<"key">, path: string): Promise<unknown>;
 
-  timingOf(key: Handle<"key">): Timing;
+  /** Returns the timing for which the key's cache was made, or "" if it has none. */
+  cacheTiming(key: Handle<"key">): Timing | "";
   /** Returns a text that says why the program's time can depend on its inputs even in uniform calls, or an empty one. */
   timingWarning(program: Handle<"program">): Promise<Bytes>;
 

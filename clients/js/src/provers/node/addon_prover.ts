@@ -5,7 +5,7 @@ import { blameOf, ZkpError } from "../../base/errors.js";
 import { logging, warnOnce, type Log } from "../../base/log.js";
 import type { Library, LibraryFunction, NativeFile, NativePreparation, NativeProof, NativeProver } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
-import { FASTEST_NOTICE } from "../../base/timing.js";
+import { isUniform, timingOfPreparation, warnOfNewCache, warnOfUnusedCache } from "../../base/timing.js";
 import type { ProverOptions, Timing } from "../../base/types.js";
 import { Cache, type Lease } from "../cache.js";
 import {
@@ -18,7 +18,6 @@ import {
   warnOfUnusedR1cs,
   type FileKind,
 } from "../in_process.js";
-import { UniformKeys } from "../uniform_keys.js";
 import type { Addon, Bytes, Handle } from "./addon.js";
 import { copyIn, moveOut } from "./bytes.js";
 import { absolutePath } from "./files.js";
@@ -38,7 +37,8 @@ export class AddonProver implements NativeProver, Library {
   private readonly files: Cache<LoadedFile>;
   private readonly verifiers = new Cache<LoadedVerifier>(MAX_VERIFIERS);
   private readonly idle: IdlePreparation;
-  private readonly uniformKeys = new UniformKeys();
+  /** A key that was prepared on request has that timing for proofs that name none. */
+  private readonly keyTimings = new WeakMap<Handle<"key">, Timing>();
   private readonly checkedPrograms = new WeakSet<Handle<"program">>();
 
   constructor(
@@ -53,10 +53,9 @@ export class AddonProver implements NativeProver, Library {
   }
 
   fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log, options?: ProverOptions): Promise<NativeProof> {
-    const file = absolutePath(zkey);
-    return this.run(this.proofs, { program: wasm, key: file }, async ({ key, program }) => {
+    return this.run(this.proofs, { program: wasm, key: zkey }, async ({ key, program }) => {
       options?.signal?.throwIfAborted();
-      const timing = this.timingFor(file, key, options?.timing);
+      const timing = this.timingFor(zkey, key, options);
       try {
         const proof = await logging(log, (safeLog) =>
           withErrorContext(fileLabel("program", wasm), () =>
@@ -66,19 +65,18 @@ export class AddonProver implements NativeProver, Library {
         return this.proved(key, proof, program);
       } finally {
         // The check comes last, because the proof may have taken the unrolled program from the key's cache.
-        if (timing === "uniform") await this.checkProgram(wasm, program);
+        if (isUniform(timing)) await this.checkProgram(wasm, program);
       }
     });
   }
 
   prove(witness: Uint8Array, zkey: NativeFile, options?: ProverOptions): Promise<NativeProof> {
-    const file = absolutePath(zkey);
-    return this.run(this.proofs, { key: file }, ({ key }) => {
+    return this.run(this.proofs, { key: zkey }, ({ key }) => {
       options?.signal?.throwIfAborted();
       return withErrorContext(`the witness for ${fileLabel("key", zkey)}`, async () => {
         const copy = await copyIn(this.addon, witness);
         try {
-          return this.proved(key, await this.addon.prove(key, copy, this.timingFor(file, key, options?.timing)));
+          return this.proved(key, await this.addon.prove(key, copy, this.timingFor(zkey, key, options)));
         } finally {
           await this.addon.free(copy);
         }
@@ -96,7 +94,7 @@ export class AddonProver implements NativeProver, Library {
         );
       } finally {
         // An earlier check may have accepted the unrolled program from a key's cache, which serves only proofs.
-        if (timing === "uniform") await this.checkProgram(wasm, program, { again: true });
+        if (isUniform(timing)) await this.checkProgram(wasm, program, { again: true });
       }
     });
   }
@@ -126,13 +124,13 @@ export class AddonProver implements NativeProver, Library {
     const { wasm } = preparation;
     const [r1cs, cache] = [absolutePath(preparation.r1cs), absolutePath(preparation.cache)];
     const absolute = { ...preparation, r1cs, saveTo: absolutePath(preparation.saveTo) };
-    const files: { key: NativeFile; program?: NativeFile } = { key: absolutePath(zkey), program: wasm };
+    const files: { key: NativeFile; program?: NativeFile } = { key: zkey, program: wasm };
     return this.run(this.preparations, files, async (handles) => {
-      const timing = preparation.timing ?? this.timingFor(files.key, handles.key, "fastest");
+      const timing = timingOfPreparation(preparation);
       let saving;
       if (cache === undefined) saving = await this.makeCache(fileLabel("key", zkey), handles, { ...absolute, timing });
       else await this.useCache(handles.key, cache, preparation);
-      if (this.timingFor(files.key, handles.key) === "uniform" && handles.program) await this.checkProgram(wasm!, handles.program);
+      if (cache === undefined && isUniform(timing) && handles.program) await this.checkProgram(wasm!, handles.program);
       return saving;
     });
   }
@@ -170,9 +168,10 @@ export class AddonProver implements NativeProver, Library {
       signal?.removeEventListener("abort", requestStop);
       for (const copy of [constraints, ...references]) if (copy) await this.addon.free(copy);
     }
+    this.keyTimings.set(key, timing);
     signal?.throwIfAborted();
     if (saveTo !== undefined) await withErrorContext(saveTo, () => this.addon.saveCache(key, saveTo));
-    if (timing === "fastest") warnOnce(FASTEST_NOTICE);
+    warnOfNewCache(timing);
     warnOfUnusedR1cs(name, this.addon.neededMib(key));
     return saving;
   }
@@ -195,10 +194,11 @@ export class AddonProver implements NativeProver, Library {
     return withErrorContext(r1cs, async () => copyIn(this.addon, await readFile(r1cs)), "r1cs");
   }
 
-  /** Returns the timing of a call with this key, and remembers the key if it is uniform. */
-  private timingFor(file: NativeFile, key: Handle<"key">, wanted?: Timing): Timing {
-    this.uniformKeys.note(file, this.addon.timingOf(key));
-    return this.uniformKeys.timingFor(file, wanted);
+  /** Returns the timing of a proof with this key, and warns if the key's cache does not serve it. */
+  private timingFor(file: NativeFile, key: Handle<"key">, options?: ProverOptions): Timing {
+    const timing = options?.timing ?? this.keyTimings.get(key) ?? "uniform";
+    warnOfUnusedCache(fileLabel("key", file), timing, this.addon.cacheTiming(key) || undefined);
+    return timing;
   }
 
   /** Warns if the program's time can depend on its inputs even in uniform calls. */

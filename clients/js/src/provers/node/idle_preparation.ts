@@ -4,8 +4,8 @@ type Key = Handle<"key">;
 
 /**
  * Prepares the keys that are used often, one at a time and each once. Nothing waits for that, and no file is written.
- * A preparation that has to stop begins again after as many proofs as at first. It has no references,
- * because the witnesses of proofs are secret, and the timing "default", so that their time reveals no more than before.
+ * A preparation that has to stop begins again after as many proofs as at first. It is uniform, and has no references,
+ * because the witnesses of proofs are secret.
  */
 export class IdlePreparation {
   private readonly proofs = new WeakMap<Key, number>();

@@ -2,6 +2,7 @@ import { curveNamed, type CurveParameters } from "../../base/curves.js";
 import { ZkpError } from "../../base/errors.js";
 import { warnOnce, type Log } from "../../base/log.js";
 import type { NativeFile } from "../../base/platform.js";
+import type { Timing } from "../../base/types.js";
 import { Cache, type Lease, type Loaded, type Wanted } from "../cache.js";
 import { withErrorContext, CACHE_IN_MEMORY, MAX_FILES, fileLabel, errorSubject, warnOfCache, type FileKind } from "../in_process.js";
 import { arrayToSource, type CacheSource, type Host, type Source } from "./host.js";
@@ -26,6 +27,10 @@ export interface FileInWorker extends Loaded {
   referencesDigest?: string;
   /** Whether the key's cache has led to an invalid proof. */
   hasInvalidCache?: boolean;
+  /** The timing for which the key's cache was made. */
+  cacheTiming?: Timing;
+  /** A key that was prepared on request has that timing for proofs that name none. */
+  timing?: Timing;
 }
 
 type Arrived = Pick<FileInWorker, "held" | "curve">;
@@ -62,10 +67,11 @@ async function* counted({ pieces, sizeBytes }: Source, onProgress?: Log<number>)
 /** The keys and witness programs that a pool has loaded. They go from their source straight into a worker's memory. */
 export class Files {
   readonly cache: Cache<FileInWorker>;
+  /** Unless this is set, no loaded key has the timing "fastest". */
+  mayHaveFastestKey = false;
   private readonly maxBytes: number;
   /** Counts the witnesses of each loaded program that is not yet unrolled. */
   private readonly witnesses = new Map<Held, { thread: Thread; count: number }>();
-  private readonly loadedPaths = new Set<string>();
 
   /** `namedCaches` maps the path of a key to that of the cache that the application has named. */
   constructor(
@@ -91,13 +97,6 @@ export class Files {
       await this.readCache(key, { ...source, pieces: counted(source, onProgress) });
     };
     await withErrorContext(name, read, "cache");
-  }
-
-  /** Returns false if loading the key will take time, and cannot give it a uniform cache. */
-  async mayBeUniform(key: NativeFile): Promise<boolean> {
-    if (typeof key !== "string") return false;
-    if (this.loadedPaths.has(key)) return true;
-    return this.host.openCache(key).then(Boolean, () => true); // After an error, loading the key reports the problem.
   }
 
   /** Unrolls a program for uniform witnesses, warns if that is not enough, and returns the library's handle. */
@@ -189,7 +188,6 @@ export class Files {
   }
 
   private async findCache(key: FileInWorker, keyPath: string): Promise<void> {
-    this.loadedPaths.add(keyPath);
     const named = this.namedCaches.get(keyPath);
     try {
       if (named !== undefined) return await this.useCache(key, named);
@@ -205,7 +203,7 @@ export class Files {
     const { thread, held } = key;
     const use = (remote: RemoteFile) => thread.run("useCache", [held.id, remote]);
     held.memoryBytes = await thread.offer(source, use);
-    held.timing = await thread.run("timingOf", [held.id]);
+    key.cacheTiming = await thread.run("cacheTiming", [held.id]);
     key.cacheName = source.name;
     key.referencesDigest = source.referencesDigest;
     key.hasInvalidCache = false;

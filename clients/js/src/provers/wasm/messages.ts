@@ -1,6 +1,5 @@
 // The messages between a thread and its web workers. Their arrays are transferred, not copied.
 import type { Blame } from "../../base/errors.js";
-import type { Timing } from "../../base/types.js";
 
 /** A file that the worker pulls, piece by piece. It may be compressed. */
 export interface RemoteFile {
@@ -16,7 +15,6 @@ export interface Held {
   fileBytes: number;
   /** This grows with a key's cache, and when a program is unrolled. */
   memoryBytes: number;
-  timing: Timing;
 }
 
 export interface HeldProgram extends Held {

@@ -1,16 +1,15 @@
 import { orAborted } from "../../base/abort.js";
 import { BN254, CURVES, type CurveParameters } from "../../base/curves.js";
 import { blamed, blameOf, ZkpError } from "../../base/errors.js";
-import { logging, warnOnce, type Log } from "../../base/log.js";
+import { logging, type Log } from "../../base/log.js";
 import { platform, type NativeFile, type NativePreparation, type NativeProof, type NativeProver } from "../../base/platform.js";
 import { Queue } from "../../base/queue.js";
-import { FASTEST_NOTICE } from "../../base/timing.js";
+import { isUniform, timingOfPreparation, warnOfNewCache, warnOfUnusedCache } from "../../base/timing.js";
 import type { ProverOptions, Timing } from "../../base/types.js";
 import type { Lease } from "../cache.js";
 import { withErrorContext, CACHE_IN_MEMORY, fileLabel, warnOfCache, warnOfUnusedR1cs } from "../in_process.js";
-import { UniformKeys } from "../uniform_keys.js";
 import { Files, MAX_HELD_BYTES, tooLarge, type FileInWorker, type FileRequest } from "./files.js";
-import { arrayToSource, type Host, type Source } from "./host.js";
+import { arrayToSource, WorkerRefused, type Host, type Source } from "./host.js";
 import { WasmLibrary } from "./library.js";
 import { NO_RANDOMNESS, transferList, type RemoteFile } from "./messages.js";
 import { peek } from "./peek.js";
@@ -84,8 +83,8 @@ export class WasmProver implements NativeProver {
   private readonly turns = new Queue("proofs", 1);
   /** This map outlasts a pool, so that a key gets its cache again after a cancellation. */
   private readonly namedCaches = new Map<string, string>();
-  private readonly uniformKeys = new UniformKeys();
   private current?: { pool: ThreadPool; files: Files };
+  private withoutWorkers?: WasmProver;
   private idleTimer?: ReturnType<typeof setTimeout>;
 
   constructor(private readonly host: Host) {
@@ -98,8 +97,8 @@ export class WasmProver implements NativeProver {
   fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log, options: ProverOptions = {}): Promise<NativeProof> {
     const [program, given] = [this.absolutePath(wasm), { json: inputs, reduce: options.reduceInputs }];
     return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, async (turn, executors, timing) => {
-      if (timing !== "uniform") return transferableSource(await this.witness(turn, executors, given, program, log), "the witness");
-      const { bytes, handle } = await this.uniformWitness(turn, given, program);
+      if (!isUniform(timing)) return transferableSource(await this.witness(turn, executors, given, program, log), "the witness");
+      const { bytes, handle } = await this.uniformWitness(turn, given, program, log);
       return { ...transferableSource(bytes, "the witness"), program: handle };
     }).catch((error: ZkpError) => {
       // The caller has given no witness, so its program or its inputs are at fault.
@@ -122,10 +121,15 @@ export class WasmProver implements NativeProver {
   calculateWitness(inputs: string, wasm: NativeFile, log: Log, { timing, reduceInputs }: ProverOptions = {}): Promise<Uint8Array> {
     const [program, given] = [this.absolutePath(wasm), { json: inputs, reduce: reduceInputs }];
     const work = async (turn: Turn) =>
-      timing === "uniform"
-        ? (await this.uniformWitness(turn, given, program)).bytes
+      isUniform(timing)
+        ? (await this.uniformWitness(turn, given, program, log)).bytes
         : this.witness(turn, this.executors, given, program, log);
-    return this.inTurn(fileLabel("program", program), undefined, work);
+    return this.inTurn(fileLabel("program", program), undefined, work).catch((error: unknown) => {
+      if (!(error instanceof WorkerRefused)) throw error;
+      // A witness is short enough for the calling thread.
+      this.withoutWorkers ??= new WasmProver({ ...this.host, startWorker: undefined });
+      return this.withoutWorkers.calculateWitness(inputs, wasm, log, { timing, reduceInputs });
+    });
   }
 
   prepare(zkey: NativeFile, preparation: NativePreparation): Promise<number | undefined> {
@@ -135,9 +139,9 @@ export class WasmProver implements NativeProver {
     const cache = this.absolutePath(preparation.cache);
     return this.inTurn(fileLabel("key", file), preparation.signal, async (turn) => {
       const work = cache === undefined ? this.makeCache(turn, file, absolute) : this.useCache(turn, file, cache, absolute);
-      const isUniform = () => this.uniformKeys.timingFor(file, preparation.timing) === "uniform";
-      const [saving] = await both(work, this.unroll(turn, isUniform() ? undefined : wasm));
-      if (wasm !== undefined && isUniform()) await this.uniformProgram(turn, wasm);
+      const isForUniformWork = isUniform(timingOfPreparation(preparation));
+      const [saving] = await both(work, this.unroll(turn, isForUniformWork ? undefined : wasm));
+      if (wasm !== undefined && isForUniformWork) await this.uniformProgram(turn, wasm);
       return saving;
     }).catch((error: ZkpError) => {
       const remedy =
@@ -150,7 +154,7 @@ export class WasmProver implements NativeProver {
   }
 
   async release(): Promise<void> {
-    await Promise.all([this.turns.run(async () => this.current?.pool.end()), this.library.release()]);
+    await Promise.all([this.turns.run(async () => this.current?.pool.end()), this.library.release(), this.withoutWorkers?.release()]);
   }
 
   private absolutePath<File extends NativeFile | undefined>(file: File): File | string {
@@ -173,7 +177,6 @@ export class WasmProver implements NativeProver {
       };
       const key = await load({ kind: "key", file, thread: pool.dispatcher(), onProgress: onKeyProgress, isAlone: true });
       await files.useCache(key, cache, onCacheProgress);
-      this.uniformKeys.note(file, key.held.timing);
       if (typeof file === "string" && typeof cache === "string") this.namedCaches.set(file, cache);
       report(1);
     }).catch((error: unknown) => {
@@ -183,26 +186,30 @@ export class WasmProver implements NativeProver {
   }
 
   /** Returns the fraction of a proof's time that the references save, or undefined if the key keeps its cache. */
-  private async makeCache({ pool, load }: Turn, file: NativeFile, preparation: NativePreparation): Promise<number | undefined> {
+  private async makeCache({ pool, files, load }: Turn, file: NativeFile, preparation: NativePreparation): Promise<number | undefined> {
     const { host } = this;
     const { r1cs, wasm, references = [], saveTo } = preparation;
     const { onProgress = () => {}, memoryBytes = host.cacheBytes } = preparation;
     const save = saveTo === undefined ? undefined : await withErrorContext(saveTo, () => host.createCacheWriter(saveTo));
     const thread = pool.dispatcher();
     const key = await load({ kind: "key", file, thread, isAlone: true });
-    const timing = preparation.timing ?? this.uniformKeys.timingFor(file, "fastest");
+    const timing = timingOfPreparation(preparation);
+    files.mayHaveFastestKey ||= !isUniform(timing);
     // A page asks on each visit, since it cannot know what was kept.
     const digest = host.storeCache && (await hashReferences(references));
-    const suits = !key.hasInvalidCache && digest === key.referencesDigest && timing === key.held.timing;
-    if (host.storeCache && key.cacheName && suits) return void onProgress(1);
+    const suits = !key.hasInvalidCache && digest === key.referencesDigest && isUniform(timing) === isUniform(key.cacheTiming);
+    if (host.storeCache && key.cacheName && suits) {
+      key.timing = timing;
+      return void onProgress(1);
+    }
 
     const libraryHandle = async (file: NativeFile) => {
       const { held } = await load({ kind: "program", file, thread });
       return withErrorContext(fileLabel("program", file), () => thread.run("handleOfProgram", [held.id]));
     };
-    // References may need the program, and the other timings use its ranges.
+    // References may need the program, and a uniform cache uses its ranges.
     // Only the addon takes the unrolled program from a saved cache.
-    const program = wasm && (save || references.length > 0 || timing !== "fastest") ? await libraryHandle(wasm) : 0;
+    const program = wasm && (save || references.length > 0 || isUniform(timing)) ? await libraryHandle(wasm) : 0;
     const maxBytes = Math.min(memoryBytes, MAX_HELD_BYTES - key.held.fileBytes);
     const prepare = (r1cs?: RemoteFile) => {
       const copies = references.map((bytes) => new Uint8Array(bytes));
@@ -219,13 +226,13 @@ export class WasmProver implements NativeProver {
     const made = await (constraints ? thread.offer(constraints, prepare) : prepare());
     key.held.memoryBytes = made.keyBytes;
     key.cacheName = undefined;
-    this.uniformKeys.note(file, timing);
+    key.timing = key.cacheTiming = timing;
     if (typeof file === "string") this.namedCaches.delete(file);
 
     const exportCache = () => thread.run("exportCache", [key.held.id]);
     if (save) await withErrorContext(saveTo!, async () => save(await exportCache()));
     if (typeof file === "string") await host.storeCache?.(file, exportCache, digest);
-    if (timing === "fastest") warnOnce(FASTEST_NOTICE);
+    warnOfNewCache(timing);
     warnOfUnusedR1cs(fileLabel("key", file), made.neededMib);
     return made.saving;
   }
@@ -252,23 +259,19 @@ export class WasmProver implements NativeProver {
     return { ...program, handle: await files.makeUniform(program, fileLabel("program", file)) };
   }
 
-  private async uniformWitness(turn: Turn, inputs: Inputs, file: NativeFile): Promise<{ bytes: Uint8Array; handle: number }> {
+  private async uniformWitness(turn: Turn, inputs: Inputs, file: NativeFile, log: Log): Promise<{ bytes: Uint8Array; handle: number }> {
     const { thread, held, handle } = await this.uniformProgram(turn, file);
-    return {
-      bytes: await withErrorContext(fileLabel("program", file), () =>
-        thread.run("calculateWithLibrary", [held.id, inputs.json, "uniform", inputs.reduce]),
-      ),
-      handle,
-    };
+    const calculate = (onLog: Log) => thread.run("calculateWithLibrary", [held.id, inputs.json, "uniform", inputs.reduce], { onLog });
+    return { bytes: await logging(log, (onLog) => withErrorContext(fileLabel("program", file), () => calculate(onLog))), handle };
   }
 
-  // The workers start, the module compiles and the files arrive at the same time. The witness is made while the dispatcher
-  // checks the key. `witnessName` is blamed if the witness does not fit.
+  // The workers start, the module compiles and the files arrive at the same time. The witness need not wait for the
+  // key. `witnessName` is blamed if the witness does not fit.
   private async proveWith(
     file: NativeFile,
     witnessName: string,
     { signal, onProgress, singleThread, timing: wanted }: ProverOptions,
-    makeWitness: (turn: Turn, executors: number, timing: Timing) => Promise<WitnessSource>,
+    makeWitness: (turn: Turn, executors: number, timing?: Timing) => Promise<WitnessSource>,
   ): Promise<NativeProof> {
     if (typeof globalThis.crypto?.getRandomValues !== "function") {
       throw new ZkpError("no_prover", NO_RANDOMNESS);
@@ -279,19 +282,19 @@ export class WasmProver implements NativeProver {
     return this.inTurn(fileLabel("key", file), signal, async (turn) => {
       const thread = turn.pool.dispatcher();
       turn.pool.connect(executors);
-      const timing = () => this.uniformKeys.timingFor(file, wanted);
-      // A uniform cache makes the witness uniform too, which must then wait for the key.
-      const isKeyFirst = timing() !== "uniform" && (await turn.files.mayBeUniform(file));
+      // If the key may name the timing, the witness waits for it.
+      const isKeyFirst = wanted === undefined && turn.files.mayHaveFastestKey;
       const loading = turn.load({ kind: "key", file, thread, onProgress: whileLoading, isAlone: isKeyFirst });
       // The witness of such a key would take long, and much memory.
       loading.catch((error: ZkpError) => (error.code === "too_large" ? turn.pool.end(error) : undefined));
-      if (isKeyFirst) await loading;
+      const timing = isKeyFirst ? (await loading).timing : wanted;
       // If no file shows its curve, the module of BN254 says what is wrong with them.
-      const made = makeWitness(turn, executors, timing()).finally(() => turn.pool.choose(BN254));
+      const made = makeWitness(turn, executors, timing).finally(() => turn.pool.choose(BN254));
       const [key, witness] = await both(loading, made);
       whileLoading(1);
+      warnOfUnusedCache(fileLabel("key", file), timing, key.cacheTiming);
       const prove = (remote: RemoteFile) =>
-        thread.run("prove", [key.held.id, witness.program ?? 0, remote, executors, timing()], { onProgress: whileProving });
+        thread.run("prove", [key.held.id, witness.program ?? 0, remote, executors, isUniform(timing)], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await withErrorContext(witnessName, () => thread.offer(witness, prove));
       key.hasInvalidCache = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? CACHE_IN_MEMORY}: ${cacheProblem}`);
@@ -350,7 +353,6 @@ export class WasmProver implements NativeProver {
       const lease = await files.lease({ ...request, onSize, onCurve });
       noteCurve(lease.value.curve);
       leases.push(lease);
-      this.uniformKeys.note(request.file, lease.value.held.timing);
       onSize(lease.value.held.fileBytes);
       return lease.value;
     };

@@ -55,15 +55,16 @@ export class Operations {
     try {
       const [id] = this.instance.call("zkp_key_borrow", [bytes, 0], 1);
       this.keys.set(id, bytes);
-      return { id, fileBytes: bytes.size, memoryBytes: this.keyMemoryBytes(id), timing: this.timingOf(id) };
+      return { id, fileBytes: bytes.size, memoryBytes: this.keyMemoryBytes(id) };
     } catch (error) {
       this.instance.free(bytes);
       throw error;
     }
   }
 
-  timingOf(key: number): Timing {
-    return this.instance.stringAt(this.instance.exports.zkp_key_timing(key)) as Timing;
+  /** Returns the timing for which the key's cache was made, if it has one. */
+  cacheTiming(key: number): Timing | undefined {
+    return (this.instance.stringAt(this.instance.exports.zkp_js_cache_timing(key)) as Timing) || undefined;
   }
 
   holdsKey(key: number, file: RemoteFile): Promise<boolean> {
@@ -142,10 +143,10 @@ export class Operations {
   }
 
   /** `program` is the handle of the program that has calculated a uniform witness in this instance, or 0. */
-  async prove(key: number, program: number, witness: RemoteFile, executors: number, timing: Timing): Promise<Proved> {
+  async prove(key: number, program: number, witness: RemoteFile, executors: number, isUniform: boolean): Promise<Proved> {
     const { instance } = this;
     this.proofs += 1;
-    const begin = (wtns: Block) => instance.call("zkp_wasm_begin_proof", [key, program, wtns, executors, Number(timing === "uniform")], 2);
+    const begin = (wtns: Block) => instance.call("zkp_wasm_begin_proof", [key, program, wtns, executors, Number(isUniform)], 2);
     let made = await this.withFile(witness, begin);
     if (made[0] === 0) made = await this.takeAnswers();
     const [proof, publicSignals] = made.map((buffer) => new TextDecoder().decode(instance.moveOut(buffer)));

@@ -16,8 +16,8 @@ interface ProgramInWorker {
 }
 
 /**
- * The witness programs of a worker. The engine runs them: it needs half the library's time for a first witness, and
- * need not wait for the module. The library runs those that it has unrolled, and those that the engine cannot compile.
+ * The witness programs of a worker. The library calculates uniform witnesses. For the timing "fastest", the engine runs a program
+ * until it is unrolled, if it can compile it: it needs half the library's time for a first witness, and need not wait for the module.
  */
 export class Programs {
   private readonly programs = new Map<number, ProgramInWorker>();
@@ -41,7 +41,7 @@ export class Programs {
     const program: ProgramInWorker = { bytes, compiled: await WebAssembly.compile(bytes).catch(() => undefined) };
     this.programs.set(file.id, program);
     const sizes = { fileBytes: bytes.length, memoryBytes: 2 * bytes.length };
-    return { id: file.id, ...sizes, timing: "default", curve: curveOfProgram(bytes).name, isCompiled: program.compiled !== undefined };
+    return { id: file.id, ...sizes, curve: curveOfProgram(bytes).name, isCompiled: program.compiled !== undefined };
   }
 
   holdsProgram(id: number, file: RemoteFile): Promise<boolean> {
@@ -54,10 +54,10 @@ export class Programs {
     if (handle) (await this.started).exports.zkp_program_free(handle);
   }
 
-  /** Returns a .wtns file. */
+  /** Returns a .wtns file, with the timing "fastest". */
   async calculateWitness(id: number, inputs: string, reduceInputs?: boolean): Promise<Uint8Array> {
     const { compiled } = this.programs.get(id)!;
-    if (!compiled) return this.calculateWithLibrary(id, inputs, "default", reduceInputs);
+    if (!compiled) return this.calculateWithLibrary(id, inputs, "fastest", reduceInputs);
     // The caller warns about its inputs.
     const witness = await calculateWitness(JSON.parse(inputs), compiled, { log: this.log, reduceInputs, warn() {}, onlyCurves: true });
     const file = toWtns(witness);
