@@ -756,10 +756,10 @@ paths:
                     An error points to /reference/0 for the first one. Other proof systems get 422
                 timing:
                   description: >-
-                    Without it, a version that exists keeps its timing. A new one is uniform if the current or the
-                    latest version is, else fastest if it has references, and else default. The request gets 422 if the
-                    version would have references and another timing than fastest
-                  $ref: "#/components/schemas/Timing"
+                    A request with references gets fastest, and 422 if it names uniform. Otherwise, without this part,
+                    a version is uniform if it is new or the request has remove_references, and else keeps its timing.
+                    The name default means uniform
+                  enum: [uniform, fastest, default]
                 remove_references:
                   type: string
                   enum: ["true"]
@@ -989,9 +989,9 @@ paths:
       summary: Get throughput, queue and latency of the project's tasks
       description: >-
         Covers a period that ends now, in at most 60 steps. The lists have one value for each step, oldest first; the
-        last step is not over yet. A duration is null if no task was completed. After the start of a gateway, the first
-        responses can begin later, until it has read all tasks of the period. Durations are rounded down to three
-        digits. Percentiles are by nearest rank.
+        last step is not over yet. A duration is null if no task was completed, or if the API key is not an admin's.
+        After the start of a gateway, the first responses can begin later, until it has read all tasks of the period.
+        Durations are rounded down to three digits. Percentiles are by nearest rank.
       parameters:
         - name: period
           in: query
@@ -1651,8 +1651,8 @@ components:
           default: false
     NeededTiming:
       description: >-
-        A new task is refused (409, with the pointer /timing) unless its circuit has this timing now. An accepted task
-        follows later changes of that timing. A request with a token can have it too
+        A new task is refused (409, with the pointer /timing) unless its circuit is registered and has this timing now.
+        An accepted task follows later changes of that timing. A request with a token can have it too
       enum: [uniform]
     Labels:
       description: >-
@@ -1808,7 +1808,12 @@ components:
         protocol: {const: fflonk}
         curve: {type: string}
     Task:
-      description: Fields without a value yet are missing.
+      description: >-
+        Fields without a value yet are missing. The times of a task can reveal its inputs, unless it has completed with
+        the timing uniform and without witness_time_varies. Only admins and the API key that has submitted it see such
+        times. For other keys, it lacks assigned_at, started_at, queue_ms, prove_ms, stages with key_prepared and
+        references_used, the times in its history, and its receipt. Its completed_at and expires_at then count only
+        whole minutes from created_at.
       type: object
       required: [task_id, status, circuit_type, circuit, attempts, progress, created_at]
       properties:
@@ -1870,7 +1875,7 @@ components:
                 no_key: a worker is making the key of a built-in circuit.
                 retry: an attempt has failed, and the next one follows after a pause.
                 no_leader, no_worker: the cluster has no leader, or no worker.
-                needs_proof_system: no worker knows the circuit's proof system, or its timing uniform.
+                needs_proof_system: no worker knows the circuit's proof system.
                 needs_more_memory: no worker is large enough.
                 declined: a worker has stalled, lacks the key of the inputs, has a full disk, or knows another key of
                 the circuit, and its log says which. The task is offered again at least every five minutes.
@@ -1922,22 +1927,21 @@ components:
         key_prepared: {type: boolean, description: The worker had a prepared key}
         references_used: {type: boolean, description: That key was prepared with the circuit's references}
         timing:
-          description: The worker used it. Tasks of data format 4 or earlier lack it
+          description: The proof was made with it. Tasks of data format 5 or earlier can lack it
           $ref: "#/components/schemas/Timing"
         witness_time_varies:
           type: boolean
           description: >-
-            Only with the timing uniform. If true, the time of the witness can still depend on the inputs. Without
-            `history`, a task has this and `timing` if it comes with its `result` and its circuit is uniform
+            Only with the timing uniform. If true, the time of the witness can still depend on the inputs
     Timing:
       description: >-
-        How much the time of a proof may reveal about private inputs. default: no more than with an unprepared key.
-        fastest: a single time can reveal them. uniform: the work is the same for all inputs, unless that of the witness
-        program depends on them, of which `zkp circuit add` and the workers' logs warn
-      enum: [default, fastest, uniform]
+        How much the time of a proof may reveal about private inputs. uniform: the work is the same for all inputs,
+        unless that of the witness program depends on them, of which `zkp circuit add` and the workers' logs warn.
+        fastest: a single time can reveal them
+      enum: [uniform, fastest]
     Attempt:
       type: object
-      required: [attempt, assigned_at]
+      required: [attempt]
       properties:
         attempt: {type: integer, minimum: 1}
         worker_id: {type: string, description: Missing if the attempt ended before a worker got it}
@@ -1982,8 +1986,9 @@ components:
         worker_seconds:
           description: >-
             The time from the start of each attempt to its end, also if it failed or its worker was lost, plus the CPU
-            time of preparing keys and unrolling programs. Declined attempts, attempts that are cancelled within half a
-            second, and making the key of a built-in circuit do not count
+            time of preparing keys and saving unrolled programs. Declined attempts, attempts that are cancelled within
+            half a second, and making the key of a built-in circuit do not count. It is rounded down to whole minutes
+            unless the API key is an admin's
           type: number
           minimum: 0
         input_bytes:
@@ -2154,15 +2159,14 @@ components:
           $ref: "#/components/schemas/Digest"
         key_digest: {$ref: "#/components/schemas/Digest"}
         program_digest: {$ref: "#/components/schemas/Digest"}
-        timing: {$ref: "#/components/schemas/Timing"}
+        timing: {$ref: "#/components/schemas/Timing", description: Only for registered circuits}
         has_references:
           type: boolean
           description: Only for registered circuits
         warnings:
           description: >-
-            Only in the answer to a registration. The first 20 values of references that may be mistakes. If the request
-            has references or the timing fastest, a last one with the pointer /timing says what times reveal to whom.
-            One with that pointer also says if this version is uniform, and the current one is not
+            Only in the answer to a registration. The first 20 values of references that may be mistakes. If the version
+            has the timing fastest, a last one with the pointer /timing says what its times reveal
           type: array
           items: {$ref: "#/components/schemas/Detail"}
         references_digest:

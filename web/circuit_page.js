@@ -20,8 +20,7 @@ const setups = {
 };
 
 const timings = {
-  default: "The time of a proof can depend on private inputs.",
-  fastest: "The time of a single proof can reveal private inputs to everybody who can read its task.",
+  fastest: "The time of a single proof can reveal private inputs to whoever measures it.",
   uniform: "A proof takes the same work for all inputs, unless its task says that the witness does not.",
 };
 

@@ -4,7 +4,7 @@ import { h } from "./dom.js";
 import { count, duration } from "./format.js";
 import { badge, card, empty, plainList, row, table } from "./parts.js";
 import { link, queryText } from "./route.js";
-import { longestStage, stageBar, stageLegend, totalOf } from "./stages.js";
+import { longestStage, stageBar, stageLegend, totalOf, whyNoStages } from "./stages.js";
 import { taskLink } from "./task_table.js";
 
 /**
@@ -61,7 +61,9 @@ const summaryRows = (tasks) =>
     .sort((first, second) => second.localeCompare(first, "en", { numeric: true }))
     .map((circuit) => {
       const own = tasks.filter((task) => task.circuit === circuit);
-      const whole = own.map((task) => Math.max(Date.parse(task.completed_at) - Date.parse(task.created_at), 0));
+      const whole = own
+        .filter((task) => task.assigned_at) // The end of the others is not exact.
+        .map((task) => Math.max(Date.parse(task.completed_at) - Date.parse(task.created_at), 0));
       return row(`times-${circuit}`, columns, [
         circuit,
         count(own.length),
@@ -78,11 +80,7 @@ function latestView(task, fullMs) {
       taskLink(task),
       stages && badge(isPrepared ? "prepared" : "unprepared", isPrepared ? "prepared key" : "key not prepared"),
       hasReferences && badge("prepared", "references"),
-      h(
-        "span",
-        { class: "quiet" },
-        stages ? `${duration(totalOf(stages))} in all · ${longestStage(stages)}` : "Its worker reported no stages.",
-      ),
+      h("span", { class: "quiet" }, stages ? `${duration(totalOf(stages))} in all · ${longestStage(stages)}` : whyNoStages(task)),
     ]),
     stages && stageBar(stages, fullMs),
   ]);

@@ -4,6 +4,7 @@ import { h } from "./dom.js";
 import { nodesView } from "./nodes.js";
 import { card, empty, head } from "./parts.js";
 import { link } from "./route.js";
+import { may } from "./session.js";
 import { charts, choices, figures, periods } from "./statistics.js";
 import { taskTable } from "./task_table.js";
 
@@ -21,11 +22,11 @@ export const overviewPage = {
     return { statistics, tasks };
   },
 
-  view({ route, health, data: { statistics, tasks } }) {
+  view({ route, session, health, data: { statistics, tasks } }) {
     return [
       head("Overview", choices(route)),
       figures(statistics, health.cluster),
-      charts(statistics, route.query.charts === "tables"),
+      charts(statistics, { asTable: route.query.charts === "tables", hasTimes: may(session, "admin") }),
       health.cluster && nodesView(health.cluster),
       card(
         "Latest tasks",

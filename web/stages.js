@@ -4,7 +4,7 @@ import { duration } from "./format.js";
 import { card, empty, facts, legend, swatch } from "./parts.js";
 
 /** @typedef {Record<string, number>} Stages */
-/** @typedef {{ stages?: Stages, key_prepared?: boolean, references_used?: boolean }} Measured */
+/** @typedef {{ stages?: Stages, key_prepared?: boolean, references_used?: boolean, assigned_at?: string }} Measured */
 
 const allStages = [
   { field: "waiting_ms", name: "Waiting", colour: "field", meaning: "for a slot, and earlier attempts" },
@@ -65,9 +65,16 @@ function stageNumbers(stages) {
 /** @type {(isUsed: boolean | undefined, guide: string, title: string) => unknown[]} */
 const usage = (isUsed, guide, title) => [isUsed ? "used" : "not used", " · ", h("a", { href: `/docs/${guide}` }, title)];
 
+/** @type {(task: Measured) => string} */
+export const whyNoStages = (task) =>
+  task.assigned_at
+    ? "The worker was too old to report the times of the stages."
+    : "Only the submitter and admins see the times of this task.";
+
 /** @type {(task: Measured) => HTMLElement} */
-export function stagesView({ stages, key_prepared: isPrepared, references_used: hasReferences }) {
-  if (!stages) return card("Stages", { id: "stages" }, empty("The worker was too old to report the times of the stages."));
+export function stagesView(task) {
+  const { stages, key_prepared: isPrepared, references_used: hasReferences } = task;
+  if (!stages) return card("Stages", { id: "stages" }, empty(whyNoStages(task)));
   return card(["Stages ", h("small", {}, `${duration(totalOf(stages))} in all`)], { id: "stages" }, [
     stageBar(stages),
     stageNumbers(stages),

@@ -25,7 +25,8 @@ function chart(id, title, unit, data) {
   ]);
 }
 
-export function charts(statistics, asTable) {
+// Only admins get the durations.
+export function charts(statistics, { asTable, hasTimes }) {
   const { step_s: step, latency_ms: latency, circuits } = statistics;
   const from = new Date(statistics.from).getTime();
   const times = statistics.completed.map((_, i) => new Date(from + i * step * 1000));
@@ -46,7 +47,7 @@ export function charts(statistics, asTable) {
       format: count,
       series: [{ name: "Queue", colour: "chart-2", values: statistics.pending }],
     }),
-    chart("latency", "Latency", "from submission to proof", {
+    hasTimes && chart("latency", "Latency", "from submission to proof", {
       ...shared,
       format: duration,
       series: [
@@ -54,7 +55,7 @@ export function charts(statistics, asTable) {
         { name: "95 of 100", colour: "chart-3", values: latency.p95 },
       ],
     }),
-    chart("proving", "Proving time", "median for each circuit", {
+    hasTimes && chart("proving", "Proving time", "median for each circuit", {
       ...shared,
       format: duration,
       series: busiest.map((circuit, i) => ({

@@ -38,7 +38,7 @@ function attemptView(attempt, span) {
   const result =
     outcome === undefined ? "is working on it" : (outcomes[outcome] ?? `failed: ${outcome.replaceAll("_", " ")}`);
   return h("li", { class: toneOfOutcome(outcome), "data-key": `attempt-${number}` }, [
-    h("div", { class: "when" }, time(assigned)),
+    h("div", { class: "when" }, assigned && time(assigned)),
     h(
       "p",
       {},
@@ -48,14 +48,15 @@ function attemptView(attempt, span) {
       ` ${result}`,
       took && h("span", { class: "quiet" }, ` · ${took}`),
     ),
-    bar(attempt, span),
+    assigned && bar(attempt, span),
   ]);
 }
 
 export function timeline({ status, created_at: created, completed_at: completed, history = [] }) {
   const span = [Date.parse(created), completed ? Date.parse(completed) : Date.now()];
+  const hasTimes = history.every((attempt) => attempt.assigned_at); // Otherwise the end is not exact.
   const moment = (key, tone, at, text) =>
-    h("li", { class: tone, "data-key": key }, h("div", { class: "when" }, time(at)), h("p", {}, h("strong", {}, text)));
+    h("li", { class: tone, "data-key": key }, h("div", { class: "when" }, at && time(at)), h("p", {}, h("strong", {}, text)));
   return h("ol", { class: "timeline" }, [
     moment("submitted", "plain", created, "Submitted"),
     history.map((attempt) => attemptView(attempt, span)),
@@ -63,7 +64,7 @@ export function timeline({ status, created_at: created, completed_at: completed,
       moment(
         "end",
         toneOf(status),
-        completed,
+        hasTimes && completed,
         { completed: "Completed", failed: "Failed", cancelled: "Cancelled" }[status],
       ),
   ]);

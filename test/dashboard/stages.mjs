@@ -62,7 +62,7 @@ async function showCircuitTimes({ page }) {
   assert.deepEqual(await keysOf(page, "#latest-stages > li"), ids);
   assert.deepEqual(await textsOf(page, `[data-key="${ids[0]}"] .badge`), ["prepared key", "references"]);
   await shows(page, `[data-key="${ids[0]}"]`, "key took 1.20 s");
-  await shows(page, `[data-key="${ids[1]}"]`, "no stages");
+  await shows(page, `[data-key="${ids[1]}"]`, "too old");
   await shows(page, `[data-key="${ids[2]}"]`, "key not prepared");
   await inspect(page);
 

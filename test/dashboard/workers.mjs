@@ -94,6 +94,8 @@ async function showWorkerToReader({ page, allowErrors }) {
   await logIn(page, key);
   assert.equal(await page.$('nav a[href="#/workers"]'), null);
   await open(page, `${url}/#/tasks/${task.task_id}`, `Proof of ${task.circuit}`);
+  await shows(page, "#stages", "Only the submitter and admins");
+  assert.equal((await textsOf(page, "#timeline time")).length, 1);
   await page.click('#facts a[href^="#/workers/"]');
   await shows(page, "#unknown", "role admin");
   assert.equal((await keysOf(page, "#latest tbody tr"))[0], task.task_id);
@@ -103,5 +105,5 @@ export async function testWorkers(inPage) {
   await inPage("the keyboard alone leads to a worker, its numbers and its tasks", showRealWorker);
   await inPage("unwell workers come first, and each has only its own problems", showUnwellWorkers);
   await inPage("workers have pages without their vitals, and after they have left", showSilentAndLeftWorkers);
-  await inPage("a reader sees the tasks of a worker, but not its state", showWorkerToReader);
+  await inPage("a reader sees the tasks of a worker, but neither their times nor its state", showWorkerToReader);
 }

@@ -16,6 +16,7 @@ PROVE_IN_NODE = """
 const { writeFileSync } = require("node:fs");
 require(process.argv[1]).groth16.prove("chain.zkey", "chain.wtns").then(({ proof }) => writeFileSync("proof.json", JSON.stringify(proof)));
 """
+FASTEST = {"ZKP_TIMING": "fastest"}  # The caches have this timing, unless their names have another one.
 ARCHIVES = [(release, curve) for curve, archive in FILES.items() for release in releases_with(archive)]
 
 
@@ -70,8 +71,8 @@ def test_old_and_new_proofs_verify_with_the_old_key(expected, tmp_path):
         assert json.loads(zkp(f"zkey export verificationkey {system}.zkey -")) == json.loads((tmp_path / f"{system}_key.json").read_text())
 
 
-def warns(*command):
-    done = attempt(*command)
+def warns(*command, settings=FASTEST):
+    done = attempt(*command, settings=settings)
     assert done.returncode == 0, done.stderr
     return "chain.zkey.prepared" in done.stderr
 
@@ -98,8 +99,9 @@ PROVERS = {
 
 
 @pytest.mark.parametrize("prover", PROVERS)
-def test_a_prepared_key_is_used(expected, tmp_path, prover):
+def test_a_prepared_key_is_used(expected, tmp_path, monkeypatch, prover):
     """Only a proof with the cache `refutable` shows that it is wrong. So a prover that silently ignores old caches fails."""
+    monkeypatch.setenv("ZKP_TIMING", "fastest")
     caches = sorted(file.stem for file in tmp_path.glob("*.prepared"))
     assert {"command", "library", "refutable"} <= set(caches)
     for cache in caches:
@@ -109,8 +111,14 @@ def test_a_prepared_key_is_used(expected, tmp_path, prover):
         (tmp_path / "proof.json").unlink()
 
 
+def test_a_uniform_proof_leaves_a_cache_for_fastest_unused_and_says_so(expected):
+    shutil.copy("command.prepared", "chain.zkey.prepared")
+    assert warns(program("zkp"), "groth16", "prove", "chain.zkey", "chain.wtns", "proof.json", "public.json", settings={})
+    zkp("groth16 verify chain_key.json chain_public.json proof.json")
+
+
 def test_the_benchmark_does_not_time_a_wrong_cache(expected):
-    bench = [program("zkp"), "bench", "groth16", "chain.zkey", "chain.wtns", "--runs", "1", "--cache"]
+    bench = [program("zkp"), "bench", "groth16", "chain.zkey", "chain.wtns", "--runs", "1", "--timing", "fastest", "--cache"]
     assert attempt(*bench, "command.prepared").returncode == 0
     assert "the cache gives invalid proofs" in attempt(*bench, "refutable.prepared").stderr
 

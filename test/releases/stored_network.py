@@ -26,6 +26,9 @@ def differences(old, new, place=""):
             yield from differences(*pair, f"{place}[{i}]")
     elif place.endswith(".queue_ms") and old < 0:
         yield from differences(0, new, place)  # The recorded answer broke the API's minimum.
+    elif place.endswith(".timing") and old == "default":
+        # Only a registered circuit gets another timing. A proof of that time was not uniform.
+        yield from differences("uniform" if re.search(r"/circuits", place) and new else None, new, place)
     elif old != new and not MAY_CHANGE.search(place):
         yield f"{place}: was {old!r}, is {new!r}"
 
@@ -39,6 +42,13 @@ def without_lowered_labels(log: Any) -> Any:
     if isinstance(log, dict):
         return {name: without_lowered_labels(member) for name, member in log.items()}
     return [entry for entry in log if "lowered the label" not in entry["change"]] if isinstance(log, list) else log
+
+
+def without_times(task: Any) -> Any:
+    if isinstance(task, dict):
+        timed = re.compile(r"_at$|_ms$|^(stages|receipt|key_prepared|references_used)$")
+        return {name: without_times(member) for name, member in task.items() if not timed.search(name)}
+    return [without_times(each) for each in task] if isinstance(task, list) else task
 
 
 def outcome_of(task):
@@ -166,14 +176,14 @@ class StoredNetwork:
             uploads.register(api, "further", **ids)
 
     def expect_prepared_keys(self, api, api_of_worker):
-        """Up to release 4, all caches had the timing fastest, so workers use one only if its circuit has references."""
+        """The caches of the releases have the timing fastest or default, so workers use one only if its circuit has references."""
         workers = []
         for prepared in filter(None, map(self.expected.get, ["prepared", "prepared_with_references"])):
             task = api.result_of(api.submit(prepared["task"]))
             assert outcome_of(task) == prepared["outcome"]
             has_references = prepared is self.expected.get("prepared_with_references")
-            assert task["timing"] == ("fastest" if has_references else "default")
-            assert task["key_prepared"] == (has_references or self.release >= 5)
+            assert task["timing"] == ("fastest" if has_references else "uniform")
+            assert task["key_prepared"] == has_references
             workers.append(task["worker_id"])
         for worker in set(workers):
             metrics = api_of_worker(worker).send("GET", "/metrics")[1].splitlines()
@@ -188,7 +198,9 @@ class StoredNetwork:
             expect_kept(old, json.loads(run(program("zkp"), "projects", "list", "--json", *database)))
         if shop := self.expected.get("shop"):
             path = f"/api/v1/proof/{shop['task']['task_id']}"
-            expect_kept(shop["task"], Api(api.url, shop["key"]).get(path))
+            task = Api(api.url, shop["key"]).get(path)
+            expect_kept(without_times(shop["task"]), task)
+            assert "prove_ms" not in task  # No release has stored its submitter, and this key is not an admin's.
             assert Api(api.url, shop["revoked"]).send("GET", path)[0] == 401
             assert api.send("GET", path)[0] == 404
         if key := self.expected.get("monitoring_key"):

@@ -11,11 +11,22 @@ DROP FUNCTION assign_task, begin_term, claim_tasks, complete_all, complete_task,
   replace_failed_version(text, text),
   submit_batch(text, new_task[], bigint, bigint, bigint, boolean, bigint),
   submit_one(uuid, text, text, text, text, bytea, text, bigint, bigint, bigint, timestamptz, timestamptz, text, text, bigint, bigint,
-             text, boolean, boolean);
+             text, boolean, boolean),
+  submit_batch(text, new_task[], bigint, bigint, bigint, boolean, bigint, text[]),
+  submit_one(uuid, text, text, text, text, bytea, text, bigint, bigint, bigint, timestamptz, timestamptz, text, text, bigint, bigint,
+             text, boolean, boolean, text);
+DROP FUNCTION inherit_timing CASCADE;
 DROP TABLE release_2_terms;
 
 -- All workers know the timing `uniform`, so it needs no queues of its own.
 UPDATE queued_tasks SET proof_system = replace(proof_system, '+uniform', '') WHERE proof_system LIKE '%+uniform';
+
+-- The timing 'default' is gone.
+ALTER TABLE circuits ALTER timing SET DEFAULT 'uniform';
+UPDATE circuits SET timing = CASE references_digest WHEN '' THEN 'uniform' ELSE 'fastest' END WHERE timing = 'default';
+
+-- These columns decide who sees the times of a task (src/cluster/task/task.h).
+ALTER TABLE tasks ADD submitter text NOT NULL DEFAULT '', ADD timing text, ADD witness_time_varies boolean NOT NULL DEFAULT false;
 
 -- While this row exists, the tasks after this id can have a plain idempotency key (src/cluster/store/tasks.h).
 CREATE TABLE plain_keys (only_row boolean PRIMARY KEY DEFAULT true CHECK (only_row), after_id uuid NOT NULL);

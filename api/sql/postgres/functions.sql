@@ -678,7 +678,7 @@ CREATE OR REPLACE FUNCTION submit_one(
   new_id uuid, new_project text, new_circuit_type text, new_circuit text, new_input_kind text, new_sealed bytea,
   new_expected text, new_priority bigint, new_max_attempts bigint, new_rank bigint, now timestamptz,
   deadline timestamptz, new_key text, new_digest text, most_pending bigint, most_of_project bigint, new_traceparent text,
-  by_visitor boolean, with_upload boolean, new_labels text,
+  by_visitor boolean, by_key text, with_upload boolean, new_labels text,
   OUT outcome text, OUT earlier_id uuid, OUT pending bigint, OUT newly_wanted boolean)
 LANGUAGE plpgsql AS $$
 DECLARE
@@ -716,10 +716,10 @@ BEGIN
     END IF;
     INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
                        created_at, not_before, deadline_at, idempotency_key, request_digest, values_digest, input_bytes,
-                       traceparent, is_of_visitor, has_upload, labels)
+                       traceparent, is_of_visitor, submitter, has_upload, labels)
     VALUES (new_id, 'pending', new_project, new_circuit_type, new_circuit, new_input_kind, new_priority,
             new_max_attempts, new_rank, now, now, deadline, new_key, split_part(new_digest, ' ', 1),
-            split_part(new_digest, ' ', 2), octet_length(new_sealed), new_traceparent, by_visitor, with_upload, new_labels)
+            split_part(new_digest, ' ', 2), octet_length(new_sealed), new_traceparent, by_visitor, by_key, with_upload, new_labels)
     ON CONFLICT DO NOTHING;
     EXIT WHEN FOUND;  -- otherwise, another transaction has just used the key or the id
   END LOOP;
@@ -740,7 +740,7 @@ END $$;
 --   too_many  most_new tasks were created before it
 --   no_bytes  with the large inputs of the batch, the project would hold more than max_bytes. It holds held_bytes
 CREATE OR REPLACE FUNCTION submit_batch(of_project text, batch new_task[], most_pending bigint, most_of_project bigint,
-  most_new bigint, by_visitor boolean, max_bytes bigint, new_labels text[])
+  most_new bigint, by_visitor boolean, by_key text, max_bytes bigint, new_labels text[])
 RETURNS TABLE (outcome text, earlier tasks, pending bigint, newly_wanted boolean, held_bytes bigint) LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET enable_sort = off
 SET jit = off AS $$
@@ -769,10 +769,11 @@ BEGIN
   ), added AS (
     INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, max_attempts, queue_rank,
                        created_at, not_before, deadline_at, idempotency_key, request_digest, values_digest, input_bytes,
-                       traceparent, is_of_visitor, has_upload, labels)
+                       traceparent, is_of_visitor, submitter, has_upload, labels)
     SELECT c.id, 'pending', of_project, c.circuit_type, c.circuit_id, c.input_kind, c.priority, c.max_attempts,
            c.queue_rank, c.created_at, c.created_at, c.deadline_at, c.idempotency_key, split_part(c.request_digest, ' ', 1),
-           split_part(c.request_digest, ' ', 2), octet_length(c.sealed), c.traceparent, by_visitor, false, new_labels[c.ordinality]
+           split_part(c.request_digest, ' ', 2), octet_length(c.sealed), c.traceparent, by_visitor, by_key, false,
+           new_labels[c.ordinality]
     FROM chosen c ON CONFLICT DO NOTHING RETURNING id
   ), inputs AS (
     INSERT INTO task_inputs (task_id, sealed, expected_signals)
@@ -918,6 +919,9 @@ BEGIN
                         THEN starts[array_position(ids, t.id)] ELSE t.started_at END,
       proof_json = proofs[array_position(ids, t.id)], public_signals_json = signals[array_position(ids, t.id)],
       receipt = receipts[array_position(ids, t.id)],
+      (timing, witness_time_varies) = (
+        SELECT s.timing, s.varies IS TRUE
+        FROM json_to_record(coalesce(new_stages[array_position(ids, t.id)], '{}')::json) s (timing text, varies boolean)),
       (circuit_digest, key_digest) = (
         SELECT coalesce(c.circuit_digest, ''), coalesce(c.key_digest, '')
         FROM (SELECT) one LEFT JOIN circuits c ON c.id = t.circuit_id)
@@ -1188,21 +1192,6 @@ LANGUAGE sql SET enable_seqscan = off AS $$
   INSERT INTO audit_log (at, author, project, change)
   SELECT now, author, project, format('set the timing of %s@%s to %s', circuit_type, version, new_timing) FROM changed
 $$;
-
--- A new version is uniform if the current or the latest one is.
-CREATE OR REPLACE FUNCTION inherit_timing() RETURNS trigger LANGUAGE plpgsql SET enable_seqscan = off AS $$
-BEGIN
-  PERFORM FROM circuits c
-  WHERE c.project = NEW.project AND c.circuit_type = NEW.circuit_type AND c.timing = 'uniform' AND c.version IN (
-    (SELECT n.version FROM circuit_names n WHERE n.project = NEW.project AND n.circuit_type = NEW.circuit_type),
-    (SELECT max(l.version) FROM circuits l WHERE l.project = NEW.project AND l.circuit_type = NEW.circuit_type));
-  IF FOUND THEN
-    NEW.timing := 'uniform';
-  END IF;
-  RETURN NEW;
-END $$;
-CREATE OR REPLACE TRIGGER inherit_timing BEFORE INSERT ON circuits FOR EACH ROW WHEN (NEW.version IS NOT NULL)
-EXECUTE FUNCTION inherit_timing();
 
 -- See CircuitStore::set_references(). `files` and the outcomes are those of register_version().
 CREATE OR REPLACE FUNCTION set_references(of_circuit text, new_digest text, files text[], max_bytes bigint, now timestamptz,

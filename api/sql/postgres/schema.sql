@@ -59,7 +59,7 @@ CREATE TABLE circuits (id text NOT NULL, project text NOT NULL, circuit_type tex
   constraint_count bigint NOT NULL DEFAULT 0, memory_bytes bigint NOT NULL DEFAULT 0, failure text NOT NULL DEFAULT '',
   created_at timestamptz NOT NULL, version bigint, program_digest text NOT NULL DEFAULT '',
   inputs_json text NOT NULL DEFAULT '[]', proven boolean NOT NULL DEFAULT false, proof_system text NOT NULL DEFAULT 'groth16',
-  wire_count bigint NOT NULL DEFAULT 0, references_digest text NOT NULL DEFAULT '', timing text NOT NULL DEFAULT 'default',
+  wire_count bigint NOT NULL DEFAULT 0, references_digest text NOT NULL DEFAULT '', timing text NOT NULL DEFAULT 'uniform',
   PRIMARY KEY (id), CHECK (setup_kind = ANY (ARRAY['insecure', 'development', 'contributed', 'verified'])));
 CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready;
@@ -151,7 +151,8 @@ CREATE TABLE tasks (id uuid NOT NULL, status text NOT NULL, project text NOT NUL
   public_signals_json text, receipt text NOT NULL DEFAULT '', circuit_digest text NOT NULL DEFAULT '',
   key_digest text NOT NULL DEFAULT '', failure_code text, failure_message text, traceparent text NOT NULL DEFAULT '',
   losses integer NOT NULL DEFAULT 0, is_of_visitor boolean NOT NULL DEFAULT false, has_upload boolean,
-  values_digest text NOT NULL DEFAULT '', labels text, PRIMARY KEY (id), UNIQUE (project, idempotency_key),
+  values_digest text NOT NULL DEFAULT '', labels text, submitter text NOT NULL DEFAULT '', timing text,
+  witness_time_varies boolean NOT NULL DEFAULT false, PRIMARY KEY (id), UNIQUE (project, idempotency_key),
   CHECK (is_valid_task(status, input_kind, finished_at IS NOT NULL, proof_json IS NOT NULL,
   failure_code IS NOT NULL)) NOT VALID) WITH (fillfactor=85);
 CREATE INDEX tasks_by_circuit ON tasks (circuit_id) WHERE status = 'pending';

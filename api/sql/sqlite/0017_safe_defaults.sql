@@ -1,3 +1,14 @@
+-- The timing 'default' is gone. Only a new column can have another default value.
+ALTER TABLE circuits RENAME COLUMN timing TO former_timing;
+ALTER TABLE circuits ADD COLUMN timing TEXT NOT NULL DEFAULT 'uniform';
+UPDATE circuits SET timing = 'fastest' WHERE former_timing = 'fastest' OR (former_timing = 'default' AND references_digest <> '');
+ALTER TABLE circuits DROP COLUMN former_timing;
+
+-- These columns decide who sees the times of a task (src/cluster/task/task.h).
+ALTER TABLE tasks ADD COLUMN submitter TEXT NOT NULL DEFAULT '';
+ALTER TABLE tasks ADD COLUMN timing TEXT;
+ALTER TABLE tasks ADD COLUMN witness_time_varies INTEGER NOT NULL DEFAULT 0;
+
 -- While this row exists, the tasks after this id can have a plain idempotency key (src/cluster/store/tasks.h).
 CREATE TABLE plain_keys (only_row INTEGER PRIMARY KEY CHECK (only_row = 1), after_id TEXT NOT NULL) STRICT;
 INSERT INTO plain_keys VALUES (1, '');

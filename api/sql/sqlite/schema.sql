@@ -33,7 +33,7 @@ CREATE TABLE circuits (id TEXT PRIMARY KEY NOT NULL, project TEXT NOT NULL, circ
   program_digest TEXT NOT NULL DEFAULT '', inputs_json TEXT NOT NULL DEFAULT '[]', proven INTEGER NOT NULL DEFAULT 0,
   proof_system TEXT NOT NULL DEFAULT 'groth16', deleted_at INTEGER, file_bytes INTEGER NOT NULL DEFAULT 0,
   wire_count INTEGER NOT NULL DEFAULT 0, references_digest TEXT NOT NULL DEFAULT '',
-  timing TEXT NOT NULL DEFAULT 'default') STRICT;
+  timing TEXT NOT NULL DEFAULT 'uniform') STRICT;
 CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready = 1;
 CREATE INDEX circuits_by_type ON circuits (project, circuit_type, id);
@@ -87,6 +87,7 @@ CREATE TABLE tasks (id TEXT PRIMARY KEY NOT NULL, status TEXT NOT NULL CHECK (st
   receipt TEXT NOT NULL DEFAULT '', circuit_digest TEXT NOT NULL DEFAULT '', key_digest TEXT NOT NULL DEFAULT '',
   failure_code TEXT, failure_message TEXT, traceparent TEXT NOT NULL DEFAULT '', losses INTEGER NOT NULL DEFAULT 0,
   is_of_visitor INTEGER NOT NULL DEFAULT 0, has_upload INTEGER, values_digest TEXT NOT NULL DEFAULT '', labels TEXT,
+  submitter TEXT NOT NULL DEFAULT '', timing TEXT, witness_time_varies INTEGER NOT NULL DEFAULT 0,
   CHECK ((status IN ('completed', 'failed', 'cancelled')) = (finished_at IS NOT NULL)),
   CHECK ((status = 'completed') = (proof_json IS NOT NULL)), CHECK ((status = 'failed') = (failure_code IS NOT NULL)),
   UNIQUE (project, idempotency_key)) STRICT;

@@ -47,7 +47,7 @@ struct DevOptions {
   std::size_t max_pending = 10'000;
   unsigned retention_days = 30;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
-  statement::Timing timing = statement::Timing::standard;
+  statement::Timing timing = statement::Timing::uniform;
   cluster::settings::WitnessSettings witness;
   cli::ApiSettings api;
   std::vector<std::string> webhook_destinations;

@@ -44,7 +44,7 @@ struct WorkerSettings {
   const CLI::Option* key_memory_option = nullptr;
   std::uint64_t key_disk_mib = 20 << 10;
   unsigned prepare_after = prover::engine::kProofsBeforePreparing;
-  statement::Timing timing = statement::Timing::standard;
+  statement::Timing timing = statement::Timing::uniform;
   cluster::settings::WitnessSettings witness;
   unsigned drain_grace_s = 60;
   cluster::settings::CertificateSettings certificates;

@@ -56,8 +56,8 @@ std::shared_ptr<v1::Instruction> write_assign(const scheduler::Claim& effect,
     assign.set_r1cs_digest(circuit.circuit.circuit_digest);
     assign.set_references_digest(circuit.circuit.references_digest);
     assign.set_checks_constraints(needs_constraint_check(effect, circuit.circuit));
+    assign.set_timing(std::string(name_of(circuit.circuit.timing)));
   }
-  assign.set_timing(std::string(name_of(circuit.circuit.timing)));
   assign.set_memory_bytes(circuit.circuit.memory_bytes);
   assign.set_inputs(sealed_inputs.data(), sealed_inputs.size());
   return instruction;

@@ -119,19 +119,11 @@ class HttpGateway final : public Gateway {
         batches_(
             {deps.store, deps.checker, directory_, retention_, deps.fingerprints, submissions_},
             options.max_batch_time),
-        batch_wait_({deps.store.tasks(),
-                     {directory_, retention_, deps.store.tasks()},
-                     lanes_,
-                     watch_,
-                     access_},
+        batch_wait_({deps.store.tasks(), {directory_, retention_}, lanes_, watch_, access_},
                     options.poll_interval),
-        results_({options.heartbeat, options.max_stream_time},
-                 {deps.store,
-                  {directory_, retention_, deps.store.tasks()},
-                  lanes_,
-                  stream_watch_,
-                  access_,
-                  event_streams_}),
+        results_(
+            {options.heartbeat, options.max_stream_time},
+            {deps.store, {directory_, retention_}, lanes_, stream_watch_, access_, event_streams_}),
         webhook_signer_(deps.fingerprints),
         webhooks_(
             {deps.store, options_.webhooks.destinations, webhook_signer_, deps.clock, deps.random}),
@@ -188,11 +180,10 @@ class HttpGateway final : public Gateway {
       return {};
     }
     ZKP_TRY(auto poster, io::curl::Poster::start());
-    dispatcher_.emplace(
-        options_.webhooks,
-        WebhookBacklog::Dependencies{
-            deps_.store, {directory_, retention_, deps_.store.tasks()}, deps_.clock, deps_.random},
-        webhook_signer_, std::move(poster));
+    dispatcher_.emplace(options_.webhooks,
+                        WebhookBacklog::Dependencies{
+                            deps_.store, {directory_, retention_}, deps_.clock, deps_.random},
+                        webhook_signer_, std::move(poster));
     return {};
   }
 

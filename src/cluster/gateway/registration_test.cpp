@@ -317,20 +317,23 @@ class TimingTest : public ReferencesTest {
   }
 };
 
-TEST_F(TimingTest, ChangesOnlyOnRequestAndWarnsWhoeverAsksForFastest) {
+TEST_F(TimingTest, IsUniformUnlessARequestAsksForFastestWhichGetsAWarning) {
   EXPECT_EQ(outcome(timed("unifrom")), "/timing");
   EXPECT_EQ(put(kTarget + std::string("?timing=uniform"), files_with({})).status, 400U);
-  EXPECT_EQ(outcome(files_with({})), "default");
+  EXPECT_EQ(outcome(files_with({})), "uniform");
   EXPECT_EQ(outcome(timed("fastest")), "fastest, warned");
-  EXPECT_EQ(outcome(files_with({})), "fastest");
-  EXPECT_EQ(outcome(timed("uniform")), "uniform");
-  EXPECT_EQ(client().get(kTarget).json()["timing"], "uniform");
+  EXPECT_EQ(outcome(files_with({})), "fastest, warned");
   EXPECT_EQ(outcome(files()), "uniform");  // This is a new version.
+  EXPECT_EQ(outcome(timed("default")), "uniform");
+  EXPECT_EQ(client().get(kTarget).json()["timing"], "uniform");
 }
 
-TEST_F(TimingTest, WarnsIfTheNameStillMeansAVersionThatIsNotUniform) {
-  EXPECT_EQ(outcome(files()), "default");
-  EXPECT_EQ(outcome(timed("uniform")), "uniform, warned");
+TEST_F(TimingTest, ABuiltInCircuitShowsNoneBecauseItsWorkersChoose) {
+  submit(kAddition);
+  publish(proved_addition());
+  const json family = client().get("/api/v1/circuits/addition").json();
+  EXPECT_THAT(family.dump(), testing::HasSubstr("key_digest"));
+  EXPECT_THAT(family.dump(), testing::Not(testing::HasSubstr("timing")));
 }
 
 TEST_F(TimingTest, ATaskThatNeedsUniformTimingIsRefusedByOtherCircuits) {
@@ -375,17 +378,13 @@ TEST_F(TimingTest, WaitsAndStreamsSayWhetherTheTimeOfAWitnessVaries) {
   }
 }
 
-TEST_F(TimingTest, OnlyFastestGoesWithReferences) {
-  EXPECT_EQ(outcome(timed("default", {kFirst})), "/timing");
+TEST_F(TimingTest, ReferencesAskForFastest) {
   EXPECT_EQ(outcome(timed("uniform", {kFirst})), "/timing");
+  EXPECT_EQ(outcome(files_with({})), "uniform");
   EXPECT_EQ(outcome(files_with({kFirst})), "fastest, warned");
-  EXPECT_EQ(outcome(timed("uniform")), "/timing");
-  EXPECT_EQ(outcome(with_removal(timed("uniform"))), "uniform");
-  auto parts = files_with({kFirst});
-  EXPECT_EQ(outcome(parts), "/timing");
-  parts.erase(parts.begin());  // Without the .r1cs, this would be a new version.
-  EXPECT_EQ(outcome(parts), "/timing");
-  EXPECT_EQ(outcome(timed("fastest", {kFirst})), "fastest, warned");
+  EXPECT_EQ(outcome(timed("uniform")), "uniform");
+  EXPECT_EQ(outcome(files_with({kFirst})), "fastest, warned");
+  EXPECT_EQ(outcome(with_removal(files_with({}))), "uniform");
 }
 
 TEST_F(ReferencesTest, AreDeletedWithTheLastCircuitThatHasThem) {

@@ -113,6 +113,7 @@ class PartsTest : public GatewayTest {
 };
 
 TEST_F(PartsTest, LargeWitnessesCanNeedUniformTiming) {
+  put_circuit({{"wasm", program_of_wires(5)}, {"zkey", zkey_}, {"timing", "fastest"}});
   json task{{"circuit_type", "product"}, {"timing", "uniform"}};
   EXPECT_EQ(post_parts({{"task", task.dump()}, {"witness", witness_}}).status, 409U);
   task["upload_id"] = upload("witness", witness_);

@@ -30,10 +30,9 @@ enum class FileKind : std::uint8_t {
 // How a program calculates witnesses. See Prover::unroll().
 enum class ProgramMode : std::uint8_t {
   interpreted,
-  untested,   // It is unrolled, and its next witness will be compared with the interpreter's.
-  confirmed,  // It is unrolled, and has given the interpreter's witness.
-  refuted,    // It has given another witness than the interpreter, and remains interpreted.
-  graph,      // Its file is a witness graph, which is unrolled from the start.
+  unrolled,
+  refuted,  // It has given another witness than the interpreter, and remains interpreted.
+  graph,    // Its file is a witness graph, which is unrolled from the start.
 };
 
 // A key or a program in the form that proofs use. It is thread-safe.
@@ -88,8 +87,8 @@ struct CacheTask {
   // The limit for the memory that make_cache() allocates. The cache takes at most half of it.
   std::uint64_t memory_bytes = 0;
   std::optional<References> references = {};  // Their calculation counts towards memory_bytes.
-  statement::Timing timing = statement::Timing::standard;  // References need `fastest`.
-  // The .wasm, whose ranges of wires help the other two timings. An unusable one is ignored.
+  statement::Timing timing = statement::Timing::uniform;  // References need `fastest`.
+  // The .wasm, whose ranges of wires help uniform proofs. An unusable one is ignored.
   std::optional<base::ByteView> program = {};
 };
 
@@ -151,8 +150,9 @@ class Prover {
   }
 
   // Unrolls an interpreted program on this thread, which makes its witnesses many times faster.
-  // Fails with too_large if that needs more than `memory_bytes` and twice its running_bytes(), with
-  // cancelled, or with failed_precondition if the program cannot be unrolled.
+  // Fails with too_large if that needs more than the memory of one witness, or more than
+  // `memory_bytes` and twice its running_bytes(). Its other errors are cancelled, and
+  // failed_precondition if the program cannot be unrolled.
   virtual base::Status unroll(const LoadedFile& /*program*/, std::uint64_t /*memory_bytes*/,
                               const std::stop_token& /*stop*/) const {
     return base::Error{base::ErrorCode::failed_precondition, "this prover unrolls no programs"};
@@ -163,7 +163,7 @@ class Prover {
                                     const std::stop_token& /*stop*/) const {
     return {};
   }
-  // Returns the unrolled form of a program as a file. It is empty unless the mode is `confirmed`.
+  // Returns the unrolled form of a program as a file. It is empty unless the mode is `unrolled`.
   [[nodiscard]] virtual base::Bytes export_unrolled(const LoadedFile& /*program*/) const {
     return {};
   }

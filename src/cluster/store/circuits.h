@@ -51,8 +51,9 @@ struct Circuit {
   std::string references_digest = {};
   bool is_revoked = false;  // The project has revoked this version's key.
   std::string flaw = {};    // Why everybody can forge proofs with the key. See label_of().
-  // References make the timing `fastest`, unless it is `uniform`. Like them, it can change.
-  statement::Timing timing = statement::Timing::standard;
+  // The timing of a registered circuit can change too. Only `fastest` uses the references. Workers
+  // choose the timing of built-in circuits.
+  statement::Timing timing = statement::Timing::uniform;
   bool is_unjudged = false;  // Its label comes from earlier rules, and may be too good.
 };
 
@@ -155,7 +156,7 @@ class CircuitStore {
   // these files from removal. Circuit::references_digest and Circuit::timing are ignored.
   //
   // The version and its pending tasks get `timing` in the same transaction. Without it, a version
-  // that exists keeps its own, and a new one is uniform if the current or the latest version is.
+  // that exists keeps its own, and a new one is uniform.
   virtual base::Result<Circuit> register_circuit(const CircuitName& name, const Circuit& circuit,
                                                  const Author& author,
                                                  const VersionLimits& limits = {},

@@ -13,6 +13,13 @@ using base::Error;
 using task::Stages;
 using task::Task;
 
+// Old attempts can have the name "default", which was not uniform. They count as having no timing.
+std::optional<statement::Timing> stored_timing(std::string_view name) {
+  if (name.empty()) return std::nullopt;
+  const auto timing = statement::timing_named(name);
+  return timing.ok() && name_of(*timing) == name ? std::optional(*timing) : std::nullopt;
+}
+
 base::Result<Task> parse_task(const Row& row) {
   Task task;
   ZKP_TRY(task.id, TaskId::parse(row.text(0)));
@@ -46,6 +53,9 @@ base::Result<Task> parse_task(const Row& row) {
   task.is_from_visitor = row.flag(28);
   task.has_upload = row.flag(29);
   task.labels = task::labels_from_text(row.text(30));
+  task.submitter = row.text(31);
+  task.timing = stored_timing(row.text(32));
+  task.witness_time_varies = row.flag(33);
   return task;
 }
 
@@ -69,9 +79,6 @@ base::Result<Circuit> parse_circuit(const Row& row) {
   circuit.wire_count = row.unsigned_number(15);
   circuit.references_digest = row.text(16);
   ZKP_TRY(circuit.timing, statement::timing_named(row.text(17)));
-  if (circuit.timing == statement::Timing::standard && !circuit.references_digest.empty()) {
-    circuit.timing = statement::Timing::fastest;
-  }
   circuit.is_revoked = row.flag(18);
   circuit.flaw = row.text(19);
   circuit.is_unjudged = row.flag(20);
@@ -321,10 +328,7 @@ std::optional<Stages> parse_stages(std::string_view text) {
       stages.*time = Stages::Duration(json[name].get<std::int64_t>());
   }
   for (const auto& [name, flag] : kStageFlags) stages.*flag = json[name] == true;
-  if (json["timing"].is_string()) {
-    const auto timing = statement::timing_named(json["timing"].get<std::string>());
-    if (timing.ok()) stages.timing = *timing;
-  }
+  if (json["timing"].is_string()) stages.timing = stored_timing(json["timing"].get<std::string>());
   stages.witness_time_varies = json["varies"] == true;
   return stages;
 }

@@ -44,9 +44,10 @@ base::Result<TaskId> read_id(const Row& row);
   "t.assigned_at, t.started_at, t.finished_at, t.memory_floor_bytes, t.proof_json, "            \
   "t.public_signals_json, t.circuit_digest, t.key_digest, t.failure_code, t.failure_message, "  \
   "t.input_bytes, t.input_kind, t.receipt, t.traceparent, t.losses, t.is_of_visitor, "          \
-  "coalesce(t.has_upload, t.input_kind <> 'signals'), t.labels"
+  "coalesce(t.has_upload, t.input_kind <> 'signals'), t.labels, t.submitter, t.timing, "        \
+  "t.witness_time_varies"
 // The number of these columns, which is the index of the next column.
-inline constexpr int kTaskColumns = 31;
+inline constexpr int kTaskColumns = 34;
 base::Result<task::Task> read_task(const Row& row);
 // Reads a task's columns, and then one column for each other field of QueuedTask, in their order.
 base::Result<task::QueuedTask> read_queued_task(const Row& row);

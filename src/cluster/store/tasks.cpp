@@ -27,6 +27,7 @@ task::Task accepted_task(const Submission& submission) {
   task.statement = submission.statement;
   task.trace = submission.trace;
   task.labels = submission.options.labels;
+  task.submitter = submission.submitter;
   task.is_from_visitor = submission.is_from_visitor;
   task.has_upload = submission.has_upload;
   task.priority = submission.options.priority;

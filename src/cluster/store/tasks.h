@@ -51,6 +51,7 @@ struct Submission {
   // time can exceed it by a few tasks.
   std::uint64_t max_pending_of_project = 0;
   base::Time now;
+  std::string submitter = {};  // See Task::submitter.
   // A Batch cannot contain submissions with has_upload.
   bool is_from_visitor = false;  // An application's user has submitted the task with a token.
   bool has_upload = false;       // The inputs are the upload that has the task's id.
@@ -74,8 +75,8 @@ base::Status check_room(const Pending& pending, const PendingLimits& limits);
 inline constexpr std::size_t kMaxSmallInputBytes = 64 << 10;
 
 // Submissions that are stored with one commit.
-// REQUIRES: there is at least one submission. All have the same project, is_from_visitor and quota,
-// and no two have the same id or idempotency key.
+// REQUIRES: there is at least one submission. All have the same project, submitter,
+// is_from_visitor and quota, and no two have the same id or idempotency key.
 struct Batch {
   std::vector<Submission> submissions;
   // The project's limit for uploads and large inputs. If the batch exceeds it, no task is created.

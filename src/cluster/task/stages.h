@@ -21,7 +21,7 @@ struct Stages {
   bool is_key_prepared = false;
   bool has_references = false;  // The key was prepared with the circuit's references.
   std::optional<statement::Timing> timing = {};  // Old attempts have none stored.
-  bool witness_time_varies = false;  // The timing was uniform, but that of the witness was not.
+  bool witness_time_varies = false;  // The witness program's time can depend on its inputs.
 
   friend bool operator==(const Stages&, const Stages&) = default;
 };

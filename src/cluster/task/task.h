@@ -12,6 +12,7 @@
 #include "cluster/task/ids.h"
 #include "cluster/task/labels.h"
 #include "statement/statement.h"
+#include "statement/timing.h"
 
 // A task is a request for one proof. This header has its states and its retry rules, as pure
 // functions and values without I/O, clocks or threads.
@@ -85,6 +86,9 @@ struct Task {
   // The trace of the request that submitted the task. Old tasks have none.
   base::Trace trace;
   Labels labels = {};
+  // The id of the API key that has submitted the task, or has issued the visitor's token. It is
+  // empty for old tasks, and on a network without API keys.
+  std::string submitter = {};
   bool is_from_visitor = false;  // A website's visitor has submitted the task with a token.
   bool has_upload = false;       // The inputs are the upload that has the task's id.
   Status status = Status::pending;
@@ -108,6 +112,9 @@ struct Task {
   // A completed task has its proof, and the digests of the files with which the proof was made.
   std::optional<JsonProof> proof;
   std::string circuit_digest, key_digest;
+  // These are from the Stages of the attempt that has made the proof. Old tasks have no timing.
+  std::optional<statement::Timing> timing = {};
+  bool witness_time_varies = false;
   // Only a failed task has a failure.
   std::optional<Failure> failure;
   friend bool operator==(const Task&, const Task&) = default;

@@ -85,6 +85,8 @@ Outcome complete(TaskRecord& record, Attempt attempt, const JsonProof& proof,
     maker->stages = stages;
   }
   task.proof = proof;
+  if (stages) task.timing = stages->timing;
+  task.witness_time_varies = stages && stages->witness_time_varies;
   task.progress = 1;
   task.circuit_digest = files.circuit_digest;
   task.key_digest = files.key_digest;

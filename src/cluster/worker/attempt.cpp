@@ -32,17 +32,11 @@ base::Error decryption_error(const base::Error& error) {
   return is_final ? error : error.with(base::Reason::unfit_worker);
 }
 
-// Returns the timing of a task. An unknown name is an error, and never a weaker timing.
-base::Result<Timing> timing_of(const v1::Assign& assign, Timing for_default) {
-  ZKP_TRY(const Timing timing, statement::timing_named(assign.timing()));
-  return timing == Timing::standard ? for_default : timing;
-}
-
 // References are left out unless the timing allows them, whatever the database holds.
 KeyPreparer::Sources sources_of(const v1::Assign& assign, Timing timing) {
   return {.r1cs_digest = assign.r1cs_digest(),
           .program_digest = assign.program_digest(),
-          .references_digest = timing == Timing::fastest ? assign.references_digest() : "",
+          .references_digest = plan_work(timing).is_uniform ? "" : assign.references_digest(),
           .project = assign.project(),
           .timing = timing};
 }
@@ -73,10 +67,9 @@ class Proving {
 
   // The program is asked only after the proof, which may have refuted its unrolled form.
   [[nodiscard]] bool witness_time_varies(const prover::Job& job) const {
-    return job.timing == Timing::uniform &&
+    return plan_work(job.timing).is_uniform &&
            (statement_.circuit.shape() != nullptr ||
-            (uniform_program_ &&
-             !bench_.ports.prover.make_uniform(*uniform_program_, job.stop).ok()));
+            (program_ && !bench_.ports.prover.make_uniform(*program_, job.stop).ok()));
   }
 
  private:
@@ -127,8 +120,7 @@ class Proving {
     const std::string& digest = is_key ? assign_.zkey_digest() : assign_.program_digest();
     auto file = work_.await(
         digest, [&] { return bench_.circuits.get(kind, digest, stop, attempt_.sources); });
-    if (file.ok() && !is_key && attempt_.sources.timing == Timing::uniform)
-      uniform_program_ = *file;
+    if (file.ok() && !is_key) program_ = *file;
     return file;
   }
 
@@ -185,7 +177,7 @@ class Proving {
   const statement::Statement& statement_;
   ProgressWatch::Work work_;
   Receipt receipt_;
-  proofs::LoadedFileRef uniform_program_;
+  proofs::LoadedFileRef program_;
 };
 
 }  // namespace
@@ -194,13 +186,15 @@ AttemptResult run_attempt(const Workbench& bench, RunningAttempt& attempt, First
                           status::Durations& stages,
                           const std::function<void(double fraction)>& report) {
   const v1::Assign& assign = attempt.assignment.assign();
-  const auto timing = timing_of(assign, bench.options.timing);
-  if (!timing.ok()) return task::Failure{task::FailureCode::declined, timing.error().message};
   const auto statement = rpc::read_statement(assign.statement());
   if (!statement.ok()) return task::Failure{task::FailureCode::internal, statement.error().message};
+  const statement::Shape* const shape = statement->circuit.shape();
+  const auto timing = shape != nullptr ? base::Result<Timing>(bench.options.timing)
+                                       : statement::timing_named(assign.timing());
+  if (!timing.ok()) return task::Failure{task::FailureCode::declined, timing.error().message};
   attempt.sources = sources_of(assign, *timing);
   attempt.sources.circuit = statement->circuit.to_string();
-  if (const statement::Shape* shape = statement->circuit.shape()) attempt.sources.built_in = *shape;
+  if (shape != nullptr) attempt.sources.built_in = *shape;
 
   Proving proving(bench, attempt, first_keys, *statement);
   KeyPreparer& preparer = bench.circuits.preparer();

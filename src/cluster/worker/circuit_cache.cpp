@@ -29,6 +29,7 @@ base::Result<std::unique_ptr<CircuitCache>> CircuitCache::open(const Options& op
                                                                const proofs::Prover& prover,
                                                                ArtifactFiles::Fetch fetch) {
   std::unique_ptr<CircuitCache> cache(new CircuitCache(options, prover));
+  KeyPreparer::remove_unusable_caches(options.folder);
   ZKP_TRY(cache->files_,
           ArtifactFiles::open({.folder = options.folder,
                                .max_bytes = options.max_disk_bytes,
@@ -71,8 +72,8 @@ base::Result<LoadedFileRef> CircuitCache::get(FileKind kind, const std::string& 
                                                     : find_or_load({kind, digest}, sources, stop));
   files_->mark_used(digest);
   // As a part of loading, this is not taken for a slow proof, nor the wait of other slots for a stall.
-  if (kind == FileKind::program && sources.timing == statement::Timing::uniform) {
-    ZKP_CHECK(unroller_->make_uniform(digest, {sources.project, sources.circuit}, stop));
+  if (kind == FileKind::program) {
+    ZKP_CHECK(unroller_->unroll(digest, sources.circuit, stop));
   }
   trim_memory();
   return file;

@@ -30,7 +30,7 @@ class CircuitCache {
     std::filesystem::path programs_folder = {};
     // The worker's other folders. Their files count towards max_disk_bytes, but are never evicted.
     std::vector<std::filesystem::path> kept_folders = {};
-    // This optional callback gets the CPU time of each preparation and unrolling. It must not
+    // This optional callback gets the CPU time of each piece of background work. It must not
     // block, and can run until the cache's destructor returns.
     OnBackgroundWork on_background_work = {};
     // Tests can replace std::filesystem::space() with this function.

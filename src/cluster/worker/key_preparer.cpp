@@ -29,7 +29,7 @@ std::string hex_digest_of(const std::string& text) {
 }
 
 bool uses_ranges_of_program(const KeyPreparer::Sources& sources) {
-  return sources.timing != statement::Timing::fastest && !sources.built_in &&
+  return plan_work(sources.timing).is_uniform && !sources.built_in &&
          !sources.program_digest.empty();
 }
 
@@ -90,11 +90,19 @@ KeyPreparer::Basis KeyPreparer::basis_below(const Key& key, Basis basis) {
   return basis > Basis::key ? Basis::key : Basis::none;
 }
 
+void KeyPreparer::remove_unusable_caches(const std::filesystem::path& folder) {
+  std::error_code error, ignored;
+  for (std::filesystem::directory_iterator file(folder, error), end; !error && file != end;
+       file.increment(error)) {
+    const std::string name = file->path().filename();
+    const bool has_id =
+        name.contains(".uniform.") || name.contains(".fastest.") || name.contains(".ref-");
+    if (name.ends_with(kCacheSuffix) && !has_id) std::filesystem::remove(file->path(), ignored);
+  }
+}
+
 void KeyPreparer::add(const std::string& digest, const Sources& sources,
                       proofs::LoadedFileRef file) {
-  // A stored cache without a timing in its name is `fastest`, although nobody has asked for that.
-  deps_.files.remove_derived(digest + kCacheSuffix);
-  deps_.files.remove_derived(digest + constraints_suffix(sources) + kCacheSuffix);
   if (options_.after_proofs == 0 || !file->can_have_cache()) return;
   const std::string plain_id = id_with_constraints(digest, sources);
   const std::uint64_t plain_bytes = file->memory_bytes();

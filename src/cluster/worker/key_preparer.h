@@ -1,6 +1,7 @@
 #pragma once
 
 #include <condition_variable>
+#include <filesystem>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -35,14 +36,14 @@ class KeyPreparer {
 
   // What a circuit has for a cache besides its key. The constraints come from a built-in circuit,
   // an .r1cs file, or neither. With the timing `fastest`, the program gives the witnesses of the
-  // references. With the others, there are no references, and it gives the ranges of the wires.
+  // references. With `uniform`, there are no references, and it gives the ranges of the wires.
   struct Sources {
     std::optional<statement::Shape> built_in = {};
     std::string r1cs_digest = {};
     std::string program_digest = {}, references_digest = {};
     // The id of the circuit and the project of the task are no part of the id of a key.
     std::string circuit = {}, project = {};
-    statement::Timing timing = statement::Timing::standard;
+    statement::Timing timing = statement::Timing::uniform;
   };
   // Returns the id under which a key is loaded for these sources. Each id has its own cache, so a
   // task only uses a cache that was made from its own sources. Otherwise one project could learn
@@ -50,6 +51,9 @@ class KeyPreparer {
   // reference makes similar witnesses faster. REQUIRES: `digest` is a valid SHA-256 digest.
   [[nodiscard]] std::string id_of(const std::string& digest, const Sources& sources) const;
   static std::string digest_of(const std::string& id) { return id.substr(0, id.find('.')); }
+
+  // Deletes the caches whose names belong to no id, such as those with a timing that is gone.
+  static void remove_unusable_caches(const std::filesystem::path& folder);
 
   // Registers a key that has been loaded. If its cache is on disk, the key uses it from now on.
   void add(const std::string& digest, const Sources& sources, proofs::LoadedFileRef file);

@@ -267,7 +267,7 @@ TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfOtherConstraints) {
 }
 
 TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfAnotherTimingOrTheRangesOfAnotherProgram) {
-  for (const Timing timing : {Timing::fastest, Timing::standard, Timing::uniform}) {
+  for (const Timing timing : {Timing::fastest, Timing::uniform}) {
     KeyPreparer::Sources sources{
         .r1cs_digest = r1cs.r1cs_digest, .program_digest = digest_of("p"), .timing = timing};
     EXPECT_EQ(load("a", sources).cache_bytes, 0U);
@@ -277,18 +277,18 @@ TEST_F(KeyPreparerTest, NoTaskUsesTheCacheOfAnotherTimingOrTheRangesOfAnotherPro
     prove_slowly(kProofs, {.timing = timing});
   }
   EXPECT_THAT(caches_on_disk(),
-              testing::UnorderedElementsAre("a:r1cs", "a:r1cs/p/default", "a:r1cs/p/uniform",
-                                            "a:", "a:", "a:"));
+              testing::UnorderedElementsAre("a:r1cs", "a:r1cs/p/uniform", "a:", "a:"));
 }
 
-TEST_F(KeyPreparerTest, RemovesOldCachesWhoseTimingNobodyAskedFor) {
-  const std::string key = digest_of("a").substr(7);
-  for (const std::string& id : {key, key + ".built-in", key + "." + r1cs.r1cs_digest.substr(7)}) {
-    ASSERT_TRUE(base::write_file(folder.path() / (id + ".prepared"), base::as_bytes("a:old")).ok());
-  }
-  EXPECT_EQ(load("a", {.r1cs_digest = r1cs.r1cs_digest}).cache_bytes, 0U);
-  EXPECT_EQ(load("a", {statement::Shape{"test", {1}}}).cache_bytes, 0U);
-  EXPECT_THAT(caches_on_disk(), IsEmpty());
+TEST_F(KeyPreparerTest, RemovesTheCachesOfOtherTimingsWhenItStarts) {
+  const auto store = [&](const std::string& suffix, const char* content) {
+    const std::string name = digest_of("a").substr(7) + suffix + ".prepared";
+    ASSERT_TRUE(base::write_file(folder.path() / name, base::as_bytes(content)).ok());
+  };
+  for (const char* suffix : {"", ".built-in", ".default", ".default.wasm-12"}) store(suffix, "old");
+  for (const char* suffix : {".uniform", ".fastest.built-in", ".12.ref-34"}) store(suffix, "kept");
+  restart();
+  EXPECT_THAT(caches_on_disk(), ElementsAre("kept", "kept", "kept"));
 }
 
 TEST_F(KeyPreparerTest, PreparesAgainWhenTheCircuitGetsReferences) {

@@ -25,8 +25,8 @@ struct WorkerOptions {
   // The limits of the caches for keys in memory and for circuit files on disk.
   std::uint64_t key_memory_bytes = 0, key_disk_bytes = 0;
   unsigned prepare_after_proofs = 0;  // A key is prepared after this many proofs, or never if 0.
-  // Circuits with the timing "default" get this one.
-  statement::Timing timing = statement::Timing::standard;
+  // The timing of built-in circuits. A registered circuit has its own.
+  statement::Timing timing = statement::Timing::uniform;
   rpc::CoordinatorLink::Options coordinators;
   // This optional callback runs when the leader asks the worker to finish its attempts and exit. It
   // can run on any thread and more than once, and must not block.

@@ -27,11 +27,8 @@ struct ProgramUnroller::Program {
   const std::string digest;
   const proofs::LoadedFileRef file;
   bool is_saved = false;  // It is also set if saving has failed.
-  bool has_job = false, is_given_up = false;
-  bool was_made_uniform = false;
-  // The slots that wait for one unrolling share its memory.
-  std::weak_ptr<const MemoryBudget::Reservation> for_uniform_steps = {};
-  std::uint64_t divisor = kFirstDivisor;  // The next try gets this part of the memory.
+  bool has_job = false;
+  bool is_unrolling = false, was_unrolled = false;  // The latter is also set after a failure.
   // After a job has had to give its memory to proofs, the next one waits for ever more proofs.
   std::uint64_t proofs_left = 0, proofs_between_tries = 1;
   std::stop_source stop = {};  // It stops the latest job.
@@ -68,9 +65,7 @@ void ProgramUnroller::count_proof(const std::string& digest, const User& user) {
   if (found == programs_.end()) return;
   Program& program = *found->second;
   const ProgramMode mode = program.file->program_mode();
-  const bool is_due = (mode == ProgramMode::interpreted && !program.is_given_up) ||
-                      (mode == ProgramMode::confirmed && !program.is_saved) ||
-                      (mode == ProgramMode::refuted && program.is_saved);
+  const bool is_due = mode == (program.is_saved ? ProgramMode::refuted : ProgramMode::unrolled);
   if (!is_due || program.has_job) return;
   if (program.proofs_left > 0) --program.proofs_left;
   if (program.proofs_left > 0) return;
@@ -84,28 +79,43 @@ void ProgramUnroller::count_proof(const std::string& digest, const User& user) {
              }});
 }
 
-base::Status ProgramUnroller::make_uniform(const std::string& digest, const User& user,
-                                           const std::stop_token& stop) {
+base::Status ProgramUnroller::unroll(const std::string& digest, const std::string& circuit,
+                                     const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
   const auto found = programs_.find(digest);
-  if (found == programs_.end() || found->second->was_made_uniform) return {};
+  if (found == programs_.end()) return {};
   const std::shared_ptr<Program> program = found->second;
-  auto reservation = program->for_uniform_steps.lock();
-  if (!reservation) {
-    // There is only one try, so idle files give way as for the last one in the background.
-    program->for_uniform_steps = reservation = std::make_shared<const MemoryBudget::Reservation>(
-        deps_.memory, deps_.memory.max_bytes() / kLastDivisor);
-  }
+  if (!unrolling_ended_.wait(lock, stop, [&] { return !program->is_unrolling; }))
+    return base::Error{base::ErrorCode::cancelled, "cancelled"};
+  if (program->was_unrolled) return {};
+  program->is_unrolling = true;
   lock.unlock();
-  deps_.trim_memory();
-  base::Status made = deps_.prover.make_uniform(*program->file, stop);
-  if (!made.ok() && made.error().code == base::ErrorCode::cancelled) return made;
+  base::Status made =
+      catch_bad_alloc([&] { return unroll_in_growing_memory(*program->file, stop); });
   release_freed_memory();
+  const bool is_cancelled = !made.ok() && made.error().code == base::ErrorCode::cancelled;
+  if (!made.ok() && !is_cancelled) base::log_warning("In {}, {}", circuit, made.error().message);
   lock.lock();
-  const bool is_first = !std::exchange(program->was_made_uniform, true);
-  lock.unlock();
-  if (is_first && !made.ok()) base::log_warning("In {}, {}", user.circuit, made.error().message);
-  return {};
+  program->is_unrolling = false;
+  program->was_unrolled = !is_cancelled;
+  unrolling_ended_.notify_all();
+  return is_cancelled ? made : base::Status();
+}
+
+// The last try is that of make_uniform(), which otherwise only judges the steps.
+base::Status ProgramUnroller::unroll_in_growing_memory(const proofs::LoadedFile& file,
+                                                       const std::stop_token& stop) const {
+  for (std::uint64_t divisor = kFirstDivisor;; divisor /= kGrowthOfTries) {
+    const std::uint64_t bytes = deps_.memory.max_bytes() / divisor;
+    const MemoryBudget::Reservation reservation(deps_.memory, bytes + 2 * file.running_bytes());
+    deps_.trim_memory();
+    if (divisor > kLastDivisor) {
+      const base::Status tried = deps_.prover.unroll(file, bytes, stop);
+      if (!tried.ok() && tried.error().code == base::ErrorCode::too_large) continue;
+      if (!tried.ok() && tried.error().code == base::ErrorCode::cancelled) return tried;
+    }
+    return deps_.prover.make_uniform(file, stop);
+  }
 }
 
 void ProgramUnroller::run(Program& program, const User& user, const std::stop_token& shutdown) {
@@ -114,8 +124,7 @@ void ProgramUnroller::run(Program& program, const User& user, const std::stop_to
   lock.unlock();
   const std::stop_callback on_shutdown(shutdown, [&stop] { stop.request_stop(); });
   const ProgramMode mode = program.file->program_mode();
-  if (mode == ProgramMode::interpreted) unroll(program, user, stop);
-  if (mode == ProgramMode::confirmed) save(program, user, stop);
+  if (mode == ProgramMode::unrolled) save(program, user, stop);
   if (mode == ProgramMode::refuted) deps_.files.remove_derived(unrolled_name(program.digest));
   deps_.trim_memory();
   lock.lock();
@@ -124,32 +133,8 @@ void ProgramUnroller::run(Program& program, const User& user, const std::stop_to
     program.proofs_left = program.proofs_between_tries;
     program.proofs_between_tries = std::min(2 * program.proofs_left, kMaxProofsBetweenTries);
   } else {
-    program.is_saved = mode == ProgramMode::confirmed;
+    program.is_saved = mode == ProgramMode::unrolled;
   }
-}
-
-// A try that needs more memory is repeated after the next proof, so other projects get their turns.
-void ProgramUnroller::unroll(Program& program, const User& user, const std::stop_source& stop) {
-  std::unique_lock lock(mutex_);
-  const std::uint64_t divisor = program.divisor;
-  lock.unlock();
-  const std::uint64_t bytes = deps_.memory.max_bytes() / divisor;
-  const MemoryBudget::Reservation reservation(deps_.memory,
-                                              bytes + 2 * program.file->running_bytes(), stop);
-  if (stop.stop_requested()) return;
-  deps_.trim_memory();
-  const base::Status unrolled =
-      catch_bad_alloc([&] { return deps_.prover.unroll(*program.file, bytes, stop.get_token()); });
-  if (unrolled.ok() || stop.stop_requested()) return;
-  const bool needs_more =
-      unrolled.error().code == base::ErrorCode::too_large && divisor > kLastDivisor;
-  if (!needs_more) {
-    base::log_info("The witness program of {} remains interpreted: {}", user.circuit,
-                   unrolled.error().message);
-  }
-  lock.lock();
-  program.is_given_up = !needs_more;
-  if (needs_more) program.divisor /= kGrowthOfTries;
 }
 
 void ProgramUnroller::save(const Program& program, const User& user,

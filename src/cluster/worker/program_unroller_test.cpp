@@ -55,32 +55,30 @@ class SizeProver final : public proofs::Prover {
   }
   base::Status unroll(const proofs::LoadedFile& program, std::uint64_t memory_bytes,
                       const std::stop_token& stop) const override {
-    allowed_bytes = memory_bytes;
+    if (of(program).mode != ProgramMode::interpreted) return {};
     ++tries;
-    spend_cpu_time(std::chrono::milliseconds(2));
     while (keeps_running && !stop.stop_requested()) std::this_thread::yield();
     if (stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
     if (memory_bytes < needed_bytes) return base::Error{base::ErrorCode::too_large, "too large"};
-    of(program).mode = ProgramMode::untested;
+    of(program).mode = ProgramMode::unrolled;
     return {};
   }
-  base::Status make_uniform(const proofs::LoadedFile&, const std::stop_token&) const override {
-    ++tries;
-    while (keeps_running) std::this_thread::yield();
-    return {};
+  base::Status make_uniform(const proofs::LoadedFile& program,
+                            const std::stop_token& stop) const override {
+    return unroll(program, kMemoryBytes / 2, stop);
   }
   [[nodiscard]] base::Bytes export_unrolled(const proofs::LoadedFile&) const override {
+    spend_cpu_time(std::chrono::milliseconds(2));
     return {'s'};
   }
   base::Status use_unrolled(const proofs::LoadedFile& program, base::ByteView file) const override {
     if (base::as_text(file) != "s") return base::Error{base::ErrorCode::data_loss, "damaged"};
-    of(program).mode = ProgramMode::untested;
+    of(program).mode = ProgramMode::unrolled;
     return {};
   }
 
   std::atomic<bool> keeps_running = false;
   std::atomic<std::uint64_t> needed_bytes = 0;
-  mutable std::atomic<std::uint64_t> allowed_bytes = 0;
   mutable std::atomic<int> alive = 0, tries = 0;
 };
 
@@ -144,14 +142,12 @@ class ProgramUnrollerTest : public testing::Test {
   std::unique_ptr<CircuitCache> cache;
 };
 
-TEST_F(ProgramUnrollerTest, KeepsAProgramOnDiskFromItsConfirmationToItsRefutation) {
-  ASSERT_TRUE(prove_until([&] { return bills > 0; }));
-  EXPECT_EQ(program().mode, ProgramMode::untested);
+TEST_F(ProgramUnrollerTest, KeepsAProgramOnDiskFromItsFirstProofToItsRefutation) {
+  EXPECT_EQ(program().mode, ProgramMode::unrolled);
   EXPECT_FALSE(is_saved());
-  program().mode = ProgramMode::confirmed;
-  ASSERT_TRUE(prove_until([&] { return is_saved(); }));
+  ASSERT_TRUE(prove_until([&] { return is_saved() && bills > 0; }));
   restart();
-  EXPECT_EQ(program().mode, ProgramMode::untested);
+  EXPECT_EQ(program().mode, ProgramMode::unrolled);
   program().mode = ProgramMode::refuted;
   EXPECT_TRUE(prove_until([&] { return !is_saved(); }));
   EXPECT_EQ(prover.tries, 1);
@@ -160,48 +156,45 @@ TEST_F(ProgramUnrollerTest, KeepsAProgramOnDiskFromItsConfirmationToItsRefutatio
 TEST_F(ProgramUnrollerTest, RemovesADamagedFile) {
   std::filesystem::create_directory(saved_file().parent_path());
   ASSERT_TRUE(base::write_file(saved_file(), base::as_bytes("x")).ok());
-  EXPECT_EQ(program().mode, ProgramMode::interpreted);
+  EXPECT_EQ(program().mode, ProgramMode::unrolled);
+  EXPECT_EQ(prover.tries, 1);
   EXPECT_FALSE(is_saved());
 }
 
-TEST_F(ProgramUnrollerTest, TakesMoreMemoryOnlyIfItMust) {
-  prover.needed_bytes = kMemoryBytes / 2;
-  ASSERT_TRUE(prove_until([&] { return program().mode == ProgramMode::untested; }));
-  EXPECT_EQ(prover.tries, 3);
-  EXPECT_EQ(prover.allowed_bytes, kMemoryBytes / 2);
-}
-
-TEST_F(ProgramUnrollerTest, SlotsThatWaitForOneUniformProgramReserveItsMemoryOnce) {
+TEST_F(ProgramUnrollerTest, IdleFilesGiveWayOnlyToALargeProgram) {
   fill_memory();
   program();
-  KeyPreparer::Sources uniform = sources();
-  uniform.timing = statement::Timing::uniform;
-  prover.keeps_running = true;
-  const auto load = [&] {
-    EXPECT_TRUE(cache->get(FileKind::program, uniform.program_digest, {}, uniform).ok());
+  EXPECT_EQ(prover.alive, 16);
+  prover.tries = 0;
+  prover.needed_bytes = kMemoryBytes / 2;
+  EXPECT_EQ(SizeProver::of(*get(FileKind::program, 21)).mode, ProgramMode::unrolled);
+  EXPECT_EQ(prover.tries, 3);
+  EXPECT_LT(prover.alive, 16);
+}
+
+TEST_F(ProgramUnrollerTest, AProgramThatIsTooLargeIsTriedForOneProofOnly) {
+  prover.needed_bytes = kMemoryBytes;
+  EXPECT_EQ(program().mode, ProgramMode::interpreted);
+  EXPECT_EQ(program().mode, ProgramMode::interpreted);
+  EXPECT_EQ(prover.tries, 3);
+}
+
+TEST_F(ProgramUnrollerTest, SlotsWaitForOneUnrollingAndTakeOverIfItsTaskIsCancelled) {
+  const std::string digest = digest_of(0);
+  const KeyPreparer::Sources of_task = sources();
+  const auto load = [&](const std::stop_token& stop, bool is_ok) {
+    EXPECT_EQ(cache->get(FileKind::program, digest, stop, of_task).ok(), is_ok);
   };
-  const std::jthread first(load), second(load);
-  EXPECT_TRUE(base::eventually([&] { return prover.tries == 2; }));
-  EXPECT_GE(prover.alive, 8);
-  prover.keeps_running = false;
-}
-
-TEST_F(ProgramUnrollerTest, GivesItsMemoryToAProofAndBeginsAgainLater) {
   prover.keeps_running = true;
-  ASSERT_TRUE(prove_until([&] { return prover.tries == 1; }));
-  {
-    const KeyPreparer::Computation large(cache->preparer(), kMemoryBytes);
-    ASSERT_TRUE(base::eventually([&] { return bills == 1; }));
-  }
+  std::jthread cancelled(load, false);
+  ASSERT_TRUE(base::eventually([&] { return prover.tries == 1; }));
+  std::jthread second(load, true), third(load, true);
+  cancelled.request_stop();
+  cancelled.join();
   prover.keeps_running = false;
-  EXPECT_TRUE(prove_until([&] { return program().mode == ProgramMode::untested; }));
-}
-
-TEST_F(ProgramUnrollerTest, EvictionStopsItAndFreesTheProgram) {
-  prover.keeps_running = true;
-  ASSERT_TRUE(prove_until([&] { return prover.tries == 1; }));
-  for (int number = 1; number <= 8; ++number) get(FileKind::program, number);
-  EXPECT_TRUE(base::eventually([&] { return prover.alive == 8; }));
+  second.join();
+  third.join();
+  EXPECT_EQ(prover.tries, 2);
 }
 
 TEST_F(ProgramUnrollerTest, IdleFilesGiveWayToAProof) {

@@ -57,7 +57,7 @@ inline v1::Instruction assignment(const v1::AttemptRef& ref, const std::string& 
   assign.mutable_statement()->set_inputs("signals");
   assign.set_project(owner.project.value);
   assign.set_zkey_digest(zkey_digest);
-  assign.set_timing("default");
+  assign.set_timing("uniform");
   assign.set_inputs(base::to_string(sealed));
   return instruction;
 }

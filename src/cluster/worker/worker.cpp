@@ -355,8 +355,8 @@ class GrpcWorker final : public Worker, rpc::LinkHandler {
 base::Result<std::unique_ptr<Worker>> Worker::start(WorkerOptions options,
                                                     const WorkerPorts& deps) {
   ZKP_ASSERT(options.slots > 0 && options.threads > 0 && options.cores > 0);
-  if (options.timing == statement::Timing::fastest)
-    base::log_warning("{}", statement::fastest_notice_for_network());
+  if (!plan_work(options.timing).is_uniform)
+    base::log_warning("{}", statement::kFastestTimingNotice);
   constexpr std::uint64_t kFolderFormat = 2;
   ZKP_CHECK(base::check_or_write_folder_format(options.data_dir, "worker", kFolderFormat));
   ZKP_TRY(Outbox outbox, Outbox::open(options.data_dir / "results"));

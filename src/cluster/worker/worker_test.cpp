@@ -210,21 +210,20 @@ TEST_F(WorkerTest, PreparesAKeyAndUsesItsCacheAfterARestart) {
   restart_and_prove(1);
   ASSERT_TRUE(base::eventually([&] { return worker->state().prepared_keys == 1; }));
   EXPECT_TRUE(std::filesystem::exists(folder.path() / "artifacts" /
-                                      (zkey.substr(7) + ".default.built-in.prepared")));
+                                      (zkey.substr(7) + ".uniform.built-in.prepared")));
 
   prepare_after_proofs = 100;
   restart_and_prove(2);
   EXPECT_EQ(worker->state().prepared_keys, 1U);
 }
 
-TEST_F(WorkerTest, TakesTheTimingFromTheAssignmentAndDeclinesAnUnknownOne) {
+TEST_F(WorkerTest, ChoosesTheTimingOfBuiltInCircuitsAndDeclinesAnUnknownOne) {
   const std::string zkey = make_key("addition").zkey_digest();
   std::uint64_t attempt = 0;
-  const auto outcome = [&](const char* timing, const std::string& references = "") {
+  const auto outcome = [&](const char* circuit, const char* timing) {
     auto instruction =
-        assignment(ref_of(++attempt), "addition", zkey, R"({"inputs": {"a": "3", "b": "4"}})");
+        assignment(ref_of(++attempt), circuit, zkey, R"({"inputs": {"a": "3", "b": "4"}})");
     instruction.mutable_assign()->set_timing(timing);
-    instruction.mutable_assign()->set_references_digest(references);
     leader.send(instruction);
     const auto end = leader.wait_for([&](const auto& event) {
       return event.succeeded().ref().attempt() == attempt ||
@@ -232,10 +231,8 @@ TEST_F(WorkerTest, TakesTheTimingFromTheAssignmentAndDeclinesAnUnknownOne) {
     });
     return end.succeeded().timing() + end.failed().code();
   };
-  EXPECT_EQ(outcome("uniform", zkey), "uniform");
-  EXPECT_EQ(outcome("default"), "default");
-  EXPECT_EQ(outcome("fastest", zkey), "fastest");
-  EXPECT_EQ(outcome("stricter"), "declined");
+  EXPECT_EQ(outcome("addition", "fastest"), "uniform");
+  EXPECT_EQ(outcome("default:vote@1", "stricter"), "declined");
 }
 
 // The client's side is in prover/systems/groth16/private_proving.

@@ -107,8 +107,7 @@ std::string describe_circuits(const Json& list, std::size_t width) {
       std::string system = text_at(circuit, "proof_system");
       const std::string curve = text_at(circuit, "curve");
       if (!curve.empty() && curve != "bn128") system += "/" + curve;
-      const std::string timing = text_at(circuit, "timing");
-      if (!timing.empty() && timing != "default") system += "+" + timing;
+      if (text_at(circuit, "timing") == "fastest") system += "+fastest";
       table.add({text_at(circuit, "circuit"), text_at(circuit, "status"), system,
                  text_at(circuit, "setup"), count_at(circuit, "constraint_count"),
                  text_at(circuit, "failure")});

@@ -294,7 +294,7 @@ TEST(Timings, ComparesOnlyLikeWithLike) {
   EXPECT_EQ(ratio(kind, {.worker = {"w2"}, .elapsed = 400ms, .stages = {}, .load = 4}), 1);
   EXPECT_EQ(ratio(kind, {{"w2"}, 1'270ms, {.proof = 100ms}}), 10) << "a slow link";
   EXPECT_EQ(ratio(kind, {{"w2"}, 1'270ms, {.key = 1'170ms}, true}), 10) << "a slow disk";
-  EXPECT_EQ(ratio(kind, {{"w2"}, 9s, {.timing = statement::Timing::uniform}}), 0);
+  EXPECT_EQ(ratio(kind, {{"w2"}, 9s, {.timing = statement::Timing::fastest}}), 0);
   EXPECT_EQ(ratio(kind_of({.project = {"other"}}, "key"), {{"w2"}, 9s, {}}), 0);
   EXPECT_EQ(ratio(kind_of({.input_bytes = 1 << 20}, "key"), {{"w2"}, 9s, {}}), 0);
 }

@@ -36,7 +36,7 @@ std::optional<TimeRatio> Timings::add(const TaskKind& kind, const Sample& sample
       .preparation = stages.has_references    ? Preparation::references
                      : stages.is_key_prepared ? Preparation::key
                                               : Preparation::none,
-      .timing = stages.timing.value_or(statement::Timing::standard)};
+      .timing = stages.timing.value_or(statement::Timing::uniform)};
   if (kinds_.size() >= kMaxKinds && !kinds_.contains(kind)) {
     kinds_.erase(std::ranges::min_element(
         kinds_, {}, [](const auto& entry) { return entry.second.workers.back().at; }));

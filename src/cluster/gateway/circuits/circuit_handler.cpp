@@ -50,7 +50,8 @@ ordered_json family_json(const proofs::FamilyInfo& family) {
 
 // Adds the circuit's latest failed task, which shows why the trial has not succeeded yet. Searches
 // only the last 50 failed tasks of all versions.
-base::Status add_failed_task(const Circuit& circuit, store::Store& store, ordered_json& json) {
+base::Status add_failed_task(const Circuit& circuit, const Caller& caller, store::Store& store,
+                             ordered_json& json) {
   const statement::CircuitName name = circuit.id.name();
   ZKP_TRY(const auto failed, store.tasks().list({.project = name.project,
                                                  .status = task::Status::failed,
@@ -59,7 +60,7 @@ base::Status add_failed_task(const Circuit& circuit, store::Store& store, ordere
   const auto task = std::ranges::find_if(failed, [&](const task::Task& failed_task) {
     return failed_task.statement.circuit == circuit.id;
   });
-  if (task != failed.end()) json["failed_task"] = task_summary_json(*task);
+  if (task != failed.end()) json["failed_task"] = task_summary_json(*task, caller);
   return {};
 }
 
@@ -126,7 +127,7 @@ CircuitHandler::Reply CircuitHandler::get_registered(const Request& request,
   json["input_schema"] = input_schema(circuit.inputs);
   json["versions"] = ordered_json::array();
   for (const Circuit& version : versions) json["versions"].push_back(version.id.id_in_project());
-  if (!circuit.proven) ZKP_CHECK(add_failed_task(circuit, store_, json));
+  if (!circuit.proven) ZKP_CHECK(add_failed_task(circuit, caller_of(request), store_, json));
   return json_reply(200, json);
 }
 

@@ -46,7 +46,7 @@ nlohmann::ordered_json circuit_json(const store::Circuit& circuit) {
   if (!circuit.ready) return json;
   json["proof_system"] = statement::protocol_of(circuit.proof_system);
   json["curve"] = statement::curve_of(circuit.proof_system);
-  json["timing"] = name_of(circuit.timing);
+  if (circuit.id.registered() != nullptr) json["timing"] = name_of(circuit.timing);
   json["constraint_count"] = circuit.constraint_count;
   if (circuit.circuit_digest.empty()) {
     json["not_checked"] =

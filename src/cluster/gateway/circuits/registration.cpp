@@ -165,52 +165,6 @@ base::Status Registry::check_removal(const CircuitUpload& upload) const {
                                 keeper->circuit_digest.empty() ? "without a" : "with its")});
 }
 
-// Refuses a request after which a version would have references and another timing than `fastest`.
-// If concurrent requests bring that about, `uniform` prevails, and workers ignore the references.
-base::Status Registry::check_timing(const CircuitUpload& upload) const {
-  using statement::Timing;
-  if (upload.timing == Timing::fastest || (!upload.timing && upload.references.empty())) return {};
-  const auto refuse = [](const std::string& message) {
-    return in_member("/timing", {ErrorCode::invalid_argument, message});
-  };
-  if (upload.timing) {
-    const auto allowed =
-        statement::check_references_allowed(*upload.timing, upload.references.size());
-    if (!allowed.ok()) return refuse(allowed.error().message);
-  }
-  ZKP_TRY(const auto versions, versions_of(upload));
-  const auto same = std::ranges::find_if(
-      versions, [&](const Circuit& version) { return has_files_of(upload, version); });
-  if (upload.timing) {
-    if (same == versions.end() || references_after(upload, *same).empty()) return {};
-    return refuse(same->id.id_in_project() +
-                  " has references, which need the timing \"fastest\": send remove_references too "
-                  "(in `zkp circuit add`, --remove-references)");
-  }
-  for (const Circuit& version : versions) {
-    const bool passes_on = same != versions.end()
-                               ? version.id == same->id
-                               : version.current || version.id == versions.back().id;
-    if (!passes_on || version.timing != Timing::uniform) continue;
-    return refuse(version.id.id_in_project() +
-                  " has the timing \"uniform\", which allows no references: leave them out, or ask "
-                  "for the timing \"fastest\"");
-  }
-  return {};
-}
-
-// Other files make another version, even if they only lack the .r1cs, and a name stays as it is.
-base::Result<std::string> Registry::timing_warning_about(const Circuit& version) const {
-  if (version.timing != statement::Timing::uniform) return std::string();
-  const auto current = deps_.store.circuits().current_circuit(version.id.name());
-  if (!current.ok() && current.error().code != ErrorCode::not_found) return current.error();
-  if (!current.ok() || current->timing == version.timing) return std::string();
-  return fmt::format(R"({0} is uniform, but {1} still means {2}, whose timing is "{3}". )"
-                     "Name the version in your tasks, or run `zkp circuit use {0}`",
-                     version.id.id_in_project(), version.id.name().name,
-                     current->id.id_in_project(), name_of(current->timing));
-}
-
 // The check takes minutes for a large key, so a request may be the retry of a client that has timed out.
 base::Result<std::optional<Circuit>> Registry::find_checked(const CircuitUpload& upload) const {
   if (upload.sym || upload.example || upload.restores_label) return {std::nullopt};
@@ -310,7 +264,6 @@ base::Status Registry::check_not_revoked(const CircuitUpload& upload,
 base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_token stop) {
   ZKP_TRY(const auto limits, check_quota(upload));
   ZKP_CHECK(check_removal(upload));
-  ZKP_CHECK(check_timing(upload));
   ZKP_CHECK(check_not_revoked(upload, {}));  // The very file that was revoked needs no check.
   Registration registration;
   ZKP_TRY(Circuit circuit, check(upload, registration, stop));
@@ -330,7 +283,6 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
   } else if (!stored.flaw.empty() && std::ranges::count(warnings, stored.flaw) == 0) {
     warnings.insert(warnings.begin(), stored.flaw);
   }
-  ZKP_TRY(registration.timing_warning, timing_warning_about(stored));
   registration.is_new_version = registration.circuit.created_at == circuit.created_at;
   // A known version may now get the names of its inputs. It may also just have been deleted.
   if (!has_final_names(registration.circuit.inputs) && has_final_names(circuit.inputs)) {
@@ -370,7 +322,6 @@ base::Result<Registration> Registry::repeat(const CircuitUpload& upload,
   }
   ZKP_TRY(const auto flaws, deps_.checker.flaws_of(recorded_key_of(circuit)));
   registration.key_warnings = prover::systems::texts_of(flaws);
-  ZKP_TRY(registration.timing_warning, timing_warning_about(circuit));
   return registration;
 }
 

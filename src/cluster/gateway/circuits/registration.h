@@ -46,8 +46,6 @@ struct Registration {
   bool is_new_version = false;
   std::vector<std::string> key_warnings;
   std::vector<base::ErrorDetail> reference_warnings;
-  // This is set if the version is uniform, and its name means a version that is not.
-  std::string timing_warning;
   // If there is an example, this is the task that proves it, or the error of its submission. The
   // registration succeeds in both cases.
   std::optional<base::Result<task::Task>> trial;
@@ -104,8 +102,6 @@ class Registry {
   base::Status check_not_revoked(const CircuitUpload& upload,
                                  const std::string& verification_key_json) const;
   base::Status check_removal(const CircuitUpload& upload) const;
-  base::Status check_timing(const CircuitUpload& upload) const;
-  base::Result<std::string> timing_warning_about(const store::Circuit& version) const;
   base::Result<std::vector<store::Circuit>> versions_of(const CircuitUpload& upload) const;
   // Returns the bytes that the project gets back if the request replaces the version's references.
   base::Result<std::uint64_t> freed_bytes(const CircuitUpload& upload,

@@ -83,9 +83,16 @@ base::Status read_removal(const std::optional<std::string>& value, CircuitUpload
   return {};
 }
 
+// A request that sets or removes references also sets the timing. REQUIRES: both have been read.
 base::Status read_timing(const std::optional<std::string>& value, CircuitUpload& upload) {
-  if (!value) return {};
-  const auto timing = statement::timing_named(*value);
+  if (!value && upload.references.empty() && !upload.removes_references) return {};
+  const auto timing = [&]() -> base::Result<statement::Timing> {
+    std::optional<statement::Timing> named;
+    if (value) {
+      ZKP_TRY(named, statement::timing_named(*value));
+    }
+    return statement::timing_of_preparation(named, upload.references.size());
+  }();
   if (!timing.ok()) return in_member("/timing", timing.error());
   upload.timing = *timing;
   return {};
@@ -144,7 +151,7 @@ http::Awaitable<RegistrationHandler::Reply> RegistrationHandler::put(const Reque
   const auto registration = co_await deps_.lanes.run(
       Lane::registration, request.owner, [&] { return register_files(ids, upload, body); });
   if (!registration.ok()) co_return registration.error();
-  co_return reply_to(upload, *registration);
+  co_return reply_to(*registration);
 }
 
 base::Result<Registration> RegistrationHandler::register_files(const UploadIds& ids,
@@ -388,19 +395,15 @@ base::Status RegistrationHandler::unpack_file(const CircuitUpload& upload,
   return files::unpack(content.bytes(), wanted, keep);
 }
 
-http::Response RegistrationHandler::reply_to(const CircuitUpload& upload,
-                                             const Registration& registration) const {
+http::Response RegistrationHandler::reply_to(const Registration& registration) const {
   auto json = circuit_json(registration.circuit);
   if (!registration.key_warnings.empty()) json["key_warnings"] = registration.key_warnings;
   for (const auto& [pointer, detail] : registration.reference_warnings) {
     json["warnings"].push_back({{"pointer", pointer}, {"detail", detail}});
   }
-  if (upload.timing == statement::Timing::fastest || !upload.references.empty()) {
+  if (!plan_work(registration.circuit.timing).is_uniform) {
     json["warnings"].push_back(
-        {{"pointer", "/timing"}, {"detail", statement::fastest_notice_for_network()}});
-  }
-  if (!registration.timing_warning.empty()) {
-    json["warnings"].push_back({{"pointer", "/timing"}, {"detail", registration.timing_warning}});
+        {{"pointer", "/timing"}, {"detail", statement::kFastestTimingNotice}});
   }
   json["input_schema"] = input_schema(registration.circuit.inputs);
   if (registration.trial && registration.trial->ok()) {

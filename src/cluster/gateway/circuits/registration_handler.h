@@ -72,8 +72,7 @@ class RegistrationHandler {
   // Answers the retry of a request whose uploads are already registered, or fails with not_found.
   base::Result<Registration> repeat(const UploadIds& ids, CircuitUpload& upload,
                                     io::http::BodySource& body) const;
-  [[nodiscard]] io::http::Response reply_to(const CircuitUpload& upload,
-                                            const Registration& registration) const;
+  [[nodiscard]] io::http::Response reply_to(const Registration& registration) const;
 
   const Options options_;
   const Dependencies deps_;

@@ -100,7 +100,10 @@ void add_holding(const Holding& holding, const UsageFilter& filter, Day today, U
 
 double worker_seconds(const Usage& usage) { return static_cast<double>(usage.worker_ms) / 1000; }
 
-ordered_json usage_json(const Usage& usage) {
+// The growth of the exact sum would show how long a task took (Caller::sees_times_of()).
+ordered_json usage_json(Usage usage, const Caller& caller) {
+  constexpr std::uint64_t kMinuteMs = 60'000;
+  if (!caller.is_admin()) usage.worker_ms -= usage.worker_ms % kMinuteMs;
   return {{"proofs", usage.proofs},
           {"failed", usage.failed},
           {"cancelled", usage.cancelled},
@@ -108,13 +111,14 @@ ordered_json usage_json(const Usage& usage) {
           {"input_bytes", usage.input_bytes}};
 }
 
-base::Result<ordered_json> row_json(const UsageKey& key, const UsageRow& row, FileSizes& sizes) {
+base::Result<ordered_json> row_json(const UsageKey& key, const UsageRow& row, const Caller& caller,
+                                    FileSizes& sizes) {
   ZKP_TRY(const auto circuit, statement::CircuitId::parse(key.circuit));
   ordered_json json{{"day", date_text(key.day)},
                     {"circuit", circuit.id_in_project()},
                     {"circuit_type", circuit.name().name},
                     {"deleted", row.holding != nullptr && row.holding->deleted_at.has_value()}};
-  json.update(usage_json(row.usage));
+  json.update(usage_json(row.usage, caller));
   json["stored_bytes"] = 0;
   if (row.holding == nullptr) return json;
   ZKP_TRY(const std::uint64_t bytes, sizes.sum_of(row.holding->files));
@@ -146,6 +150,7 @@ void add_totals(const std::vector<store::UsageTotal>& totals, status::Metrics& m
 }  // namespace
 
 base::Result<http::Response> UsageHandler::get(const http::Request& request) const {
+  const Caller& caller = caller_of(request);
   const Day today = day_of(deps_.clock.now());
   ZKP_TRY(UsageFilter filter, usage_filter_of(request, today));
   const std::size_t limit = filter.limit++;  // An extra row shows that another page follows.
@@ -165,16 +170,16 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
   }
   ZKP_TRY(const std::uint64_t stored_bytes, deps_.sizes.sum_of(files));
 
-  ordered_json body{{"project", filter.project.value}, {"from", date_text(filter.first)},
-                    {"to", date_text(filter.last)},    {"complete", page.is_complete},
-                    {"stored_bytes", stored_bytes},    {"most_stored_bytes", max_project_bytes_},
-                    {"total", usage_json(total)},      {"usage", ordered_json::array()}};
+  ordered_json body{{"project", filter.project.value},    {"from", date_text(filter.first)},
+                    {"to", date_text(filter.last)},       {"complete", page.is_complete},
+                    {"stored_bytes", stored_bytes},       {"most_stored_bytes", max_project_bytes_},
+                    {"total", usage_json(total, caller)}, {"usage", ordered_json::array()}};
   if (rows.size() > limit) {
     rows.erase(std::prev(rows.end()));
     body["next_cursor"] = cursor_after(rows.rbegin()->first);
   }
   for (const auto& [key, row] : rows) {
-    ZKP_TRY(ordered_json json, row_json(key, row, deps_.sizes));
+    ZKP_TRY(ordered_json json, row_json(key, row, caller, deps_.sizes));
     if (!filter.by_day) json.erase("day");
     body["usage"].push_back(std::move(json));
   }

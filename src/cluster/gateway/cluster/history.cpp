@@ -95,12 +95,18 @@ base::Status History::refresh(base::Time now, std::chrono::milliseconds budget) 
   return {};
 }
 
-ordered_json History::json() const {
+ordered_json History::json(bool has_times) const {
   const std::int64_t last = step_of(now_);
   // The series begins with the first step that was read completely, or else with the last step.
   const std::int64_t first = std::min(step_of(from_ + step_ - base::Duration(1)), last);
   Steps steps = past_;
   for (const auto& [step, activity] : latest_) steps[step].add(activity);
+  if (!has_times) {
+    for (auto& [step, activity] : steps) {
+      activity.latency_ms.clear();
+      for (auto& [type, circuit] : activity.circuits) circuit.prove_ms.clear();
+    }
+  }
 
   Activity total;
   for (std::int64_t step = first; step <= last; ++step) total.add(steps[step]);
@@ -160,11 +166,6 @@ ordered_json History::json() const {
   return json;
 }
 
-Statistics::Reply Statistics::refresh(History& history, base::Time now) {
-  ZKP_CHECK(history.refresh(now, kBudget));
-  return json_reply(200, history.json());
-}
-
 Statistics::Reply Statistics::get(const http::Request& request) {
   const std::string name(request.query_value("period").value_or("1h"));
   const auto* const period = std::ranges::find(kPeriods, name, &Period::name);
@@ -182,11 +183,13 @@ Statistics::Reply Statistics::get(const http::Request& request) {
   view->used_at = now;
   lock.unlock();
 
-  if (!view->reply || now - view->made_at >= reuse_) {
-    view->reply = refresh(view->history, clock_.now());
+  if (!view->refreshed || now - view->made_at >= reuse_) {
+    view->refreshed = view->history.refresh(clock_.now(), kBudget);
     view->made_at = std::chrono::steady_clock::now();
   }
-  return *view->reply;
+  ZKP_CHECK(*view->refreshed);
+  // The percentiles of a step with one task are that task's times (Caller::sees_times_of()).
+  return json_reply(200, view->history.json(caller_of(request).is_admin()));
 }
 
 }  // namespace zkp::cluster::gateway

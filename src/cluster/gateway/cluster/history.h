@@ -32,8 +32,9 @@ class History {
 
   // Reads the activity since the last call, and then earlier steps until `budget` has elapsed.
   base::Status refresh(base::Time now, std::chrono::milliseconds budget);
-  // Returns the body for GET /api/v1/statistics. REQUIRES: the last refresh() has succeeded.
-  [[nodiscard]] nlohmann::ordered_json json() const;
+  // Returns the body for GET /api/v1/statistics. Without `has_times`, all percentiles are null.
+  // REQUIRES: the last refresh() has succeeded.
+  [[nodiscard]] nlohmann::ordered_json json(bool has_times = true) const;
 
  private:
   // The key is the number of the step, counted from 1970-01-01T00:00:00Z.
@@ -56,13 +57,13 @@ class History {
   base::Duration max_read_ = std::chrono::seconds(15);  // The longest interval of one query.
 };
 
-// Serves GET /api/v1/statistics. Responses are cached briefly, so that many viewers cause only one
-// query. REQUIRES: each project has at most one call at a time.
+// Serves GET /api/v1/statistics. What it reads is cached briefly, so that many viewers cause only
+// one query. REQUIRES: each project has at most one call at a time.
 class Statistics {
  public:
   using Reply = base::Result<io::http::Response>;
 
-  // Responses are cached for the time `reuse`. REQUIRES: `store` and `clock` outlive this object.
+  // The cache lasts for the time `reuse`. REQUIRES: `store` and `clock` outlive this object.
   Statistics(std::chrono::milliseconds reuse, store::TaskStore& store, const base::Clock& clock)
       : reuse_(reuse), store_(store), clock_(clock) {}
 
@@ -72,10 +73,9 @@ class Statistics {
   using SteadyTime = std::chrono::steady_clock::time_point;
   struct View {
     History history;
-    std::optional<Reply> reply;
+    std::optional<base::Status> refreshed;
     SteadyTime made_at, used_at;
   };
-  static Reply refresh(History& history, base::Time now);
 
   const std::chrono::milliseconds reuse_;
   store::TaskStore& store_;

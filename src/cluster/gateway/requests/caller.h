@@ -44,6 +44,12 @@ struct Caller {
     return is_visitor() ? project_quota / 2 : project_quota;
   }
 
+  // A visitor has the role of the token's key, but not its rights.
+  [[nodiscard]] bool is_admin() const { return role == store::Role::admin && !is_visitor(); }
+  // The times of a task can reveal its inputs, unless it has completed with uniform work. Only its
+  // submitter and admins see such times. A key counts as the submitter of its visitors' tasks.
+  [[nodiscard]] bool sees_times_of(const task::Task& task) const;
+
   [[nodiscard]] store::Author author() const { return {key_id ? "key " + *key_id : "anybody"}; }
 };
 

@@ -85,7 +85,7 @@ base::Result<ResultHandler::Piece> ResultHandler::read_piece(Reader& reader) con
     return Piece{"", gap_problem(page.gap, reader.cursor(), reader.request_id)};
 
   Piece piece;
-  ResultWriter writer(deps_.results);
+  ResultWriter writer(deps_.results, reader.caller);
   for (const auto& [place, task] : page.results) {
     ZKP_TRY(const ordered_json json, writer.write(task));
     const std::string cursor = write_stream_cursor(place, request.project);

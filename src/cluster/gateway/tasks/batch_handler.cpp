@@ -196,7 +196,7 @@ base::Result<BatchReply> BatchHandler::accept(const http::Request& request, std:
     return deps_.fingerprints.compute(base::write_json(tasks[index]).reveal());
   };
   BatchReply reply(tasks.size(), request.request_id,
-                   {deps_.directory, deps_.retention, deps_.store.tasks()});
+                   {{deps_.directory, deps_.retention}, caller_of(request)});
   std::vector<Submissions::Item> items;
   std::vector<std::size_t> indexes;  // The items' positions in the batch.
   std::size_t input_bytes = 0;

@@ -18,7 +18,7 @@ std::string place_in_batch(std::size_t index) { return fmt::format("/tasks/{}", 
 base::Status BatchReply::accept(std::size_t index, const task::Task& task,
                                 const std::vector<base::ErrorDetail>& warnings) {
   accepted_by_index_[index] = {task.id, warnings};
-  ZKP_TRY(auto json, writer_.complete(task, task_summary_json(task)));
+  ZKP_TRY(auto json, writer_.summarize(task));
   show(index, std::move(json));
   return {};
 }

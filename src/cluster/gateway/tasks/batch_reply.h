@@ -11,8 +11,8 @@ namespace zkp::cluster::gateway {
 // Builds the response to a batch from the results of its tasks, which can be set in any order.
 class BatchReply {
  public:
-  BatchReply(std::size_t count, std::string request_id, const ResultWriter::Sources& sources)
-      : request_id_(std::move(request_id)), writer_(sources), results_(count) {}
+  BatchReply(std::size_t count, std::string request_id, ResultWriter writer)
+      : request_id_(std::move(request_id)), writer_(std::move(writer)), results_(count) {}
 
   // For a repeated task that has ended, this blocks, and fails if the store does.
   base::Status accept(std::size_t index, const task::Task& task,

@@ -80,7 +80,7 @@ base::Result<BatchWait::Outcome> BatchWait::read_outcome(const Caller& caller,
     }
   }
   Outcome outcome;
-  ResultWriter writer(deps_.results);
+  ResultWriter writer(deps_.results, caller);
   ZKP_TRY(const auto tasks, deps_.store.find_all(caller.project, fitting));
   for (const task::Task& task : tasks) {
     ZKP_TRY(outcome.ended[task.id], writer.write(task));

@@ -48,11 +48,11 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::accept(const Request& request
     });
     if (circuit.ok()) accepted->warnings = warnings_about(*circuit);
   }
-  base::Result<nlohmann::ordered_json> json = task_json(task, {});
+  base::Result<nlohmann::ordered_json> json = task_json(task, {}, caller_of(request));
   if (wait->count() > 0 || task.attempt.value > 0 || is_terminal(task.status)) {
     auto history = co_await wait_for_end(caller_of(request), task.id, *wait);
     if (!history.ok()) co_return history.error();
-    json = co_await describe(*history);
+    json = co_await describe(caller_of(request), *history);
     task = std::move(history->task);
   }
   if (!json.ok()) co_return json.error();
@@ -97,13 +97,15 @@ base::Result<AcceptedTask> ProofHandler::submit_text(const Request& request,
 
 ProofHandler::Reply ProofHandler::cancel(const Request& request) {
   ZKP_TRY(const auto id, task_id(request));
-  ZKP_CHECK(find_task(caller_of(request), id));
+  const Caller& caller = caller_of(request);
+  ZKP_CHECK(find_task(caller, id));
   ZKP_TRY(const auto task, deps_.store.cancel(id, deps_.clock.now()));
   base::log_info(log_fields(task), "Task cancelled");
   // The task has been cancelled even if these calls fail.
   const auto history = deps_.store.attempts_of(id);
-  const auto json = history.ok() ? task_json(task, *history) : task_summary_json(task);
-  const auto completed = writer().complete(task, json);
+  const auto json =
+      history.ok() ? task_json(task, *history, caller) : task_summary_json(task, caller);
+  const auto completed = writer(caller).complete(task, json);
   return json_reply(200, completed.ok() ? *completed : json);
 }
 
@@ -112,9 +114,9 @@ ProofHandler::Reply ProofHandler::list(const Request& request) {
   ZKP_TRY(const auto page, deps_.store.search(filter));
   nlohmann::ordered_json body{{"tasks", nlohmann::ordered_json::array()}};
   if (page.next) body["next_cursor"] = page.next->to_string();
-  ResultWriter results = writer();
+  ResultWriter results = writer(caller_of(request));
   for (const auto& task : page.tasks) {
-    ZKP_TRY(body["tasks"].emplace_back(), results.complete(task, task_summary_json(task)));
+    ZKP_TRY(body["tasks"].emplace_back(), results.summarize(task));
   }
   return json_reply(200, body);
 }
@@ -139,15 +141,15 @@ http::Awaitable<ProofHandler::Found> ProofHandler::find(const Caller& caller, co
 }
 
 http::Awaitable<base::Result<nlohmann::ordered_json>> ProofHandler::describe(
-    const store::TaskHistory& found) {
+    const Caller& caller, const store::TaskHistory& found) {
   const task::Task& task = found.task;
   co_return co_await deps_.lanes.run(
       Lane::quick, task.project.value, [&]() -> base::Result<nlohmann::ordered_json> {
-        auto json = task_json(task, found.attempts);
+        auto json = task_json(task, found.attempts, caller);
         if (const auto why = deps_.wait_reasons.find(task, found.attempts)) {
           json["waiting"] = {{"code", why->code}, {"message", why->message}};
         }
-        return writer().complete(task, std::move(json));
+        return writer(caller).complete(task, std::move(json));
       });
 }
 
@@ -158,7 +160,7 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::get(const Request& request) {
   if (!wait.ok()) co_return wait.error();
   const auto task = co_await wait_for_end(caller_of(request), *id, *wait);
   if (!task.ok()) co_return task.error();
-  const auto json = co_await describe(*task);
+  const auto json = co_await describe(caller_of(request), *task);
   if (!json.ok()) co_return json.error();
   co_return json_reply(200, *json);
 }
@@ -199,7 +201,7 @@ ProofHandler::Reply ProofHandler::calldata(const Request& request) {
   ZKP_TRY(const std::string arguments, deps_.checker.solidity_calldata(*task.proof));
   http::Response reply{.content_type = "text/plain; charset=utf-8", .body = arguments + "\n"};
   // The body has no room for the warnings about the key.
-  ZKP_TRY(auto json, writer().complete(task, {}));
+  ZKP_TRY(auto json, writer(caller_of(request)).complete(task, {}));
   for (const auto& warning : json["warnings"])
     reply.headers.emplace_back("Warning", "299 - " + warning["detail"].dump());
   return reply;
@@ -231,7 +233,7 @@ http::Awaitable<void> ProofHandler::follow(Caller caller, TaskId id, http::Strea
         !last_sent || last_sent->status != task->status || last_sent->attempt != task->attempt;
     std::string text;
     if (new_state) {
-      const auto json = co_await describe(*found);
+      const auto json = co_await describe(caller, *found);
       if (!json.ok()) co_return;
       text = EventStreams::event("status", *json);
     } else if (last_sent->progress != task->progress) {

@@ -68,8 +68,8 @@ class ProofHandler {
                                                               io::http::BodySource& body);
   base::Result<AcceptedTask> submit_text(const Request& request, io::http::BufferedBody& text,
                                          io::http::BodySource& body);
-  [[nodiscard]] ResultWriter writer() const {
-    return ResultWriter({deps_.directory, deps_.retention, deps_.store});
+  [[nodiscard]] ResultWriter writer(const Caller& caller) const {
+    return {{deps_.directory, deps_.retention}, caller};
   }
   using Found = base::Result<store::TaskHistory>;
   // Returns the task when it has ended, or when the time `wait` has passed.
@@ -80,7 +80,7 @@ class ProofHandler {
   io::http::Awaitable<Found> find(const Caller& caller, const task::TaskId& id);
   // Returns the task's JSON, with its history and why it waits.
   io::http::Awaitable<base::Result<nlohmann::ordered_json>> describe(
-      const store::TaskHistory& found);
+      const Caller& caller, const store::TaskHistory& found);
   io::http::Awaitable<void> follow(Caller caller, task::TaskId id, io::http::StreamWriter& out);
 
   const Options options_;

@@ -48,9 +48,10 @@ bool read_timing(BodyReader& reader, const json& body) {
 }
 
 base::Status check_timing(bool needs_uniform, const Circuit& circuit) {
-  if (!needs_uniform || circuit.timing == statement::Timing::uniform) return {};
+  const bool is_built_in = circuit.id.registered() == nullptr;
+  if (!needs_uniform || (!is_built_in && plan_work(circuit.timing).is_uniform)) return {};
   const std::string cause =
-      circuit.id.registered() == nullptr
+      is_built_in
           ? "built-in circuits do not have it"
           : fmt::format(R"({} has the timing "{}". Register its files again with "uniform")",
                         circuit.id.id_in_project(), name_of(circuit.timing));

@@ -16,17 +16,12 @@ base::Result<std::optional<base::Duration>> Retention::get() const {
   return known_ = reading.retention;
 }
 
+base::Result<nlohmann::ordered_json> ResultWriter::summarize(const task::Task& task) {
+  return complete(task, task_summary_json(task, reader_));
+}
+
 base::Result<nlohmann::ordered_json> ResultWriter::write(const task::Task& task) {
-  nlohmann::ordered_json json = task_result_json(task);
-  if (task.proof && task.statement.circuit.registered() != nullptr) {
-    ZKP_TRY(const Standing standing, standing_of(task));
-    if (standing
-            .is_uniform) {  // Only the attempts have the timing, and reading them takes a query.
-      ZKP_TRY(const auto attempts, sources_.store.attempts_of(task.id));
-      add_timing(attempts, json);
-    }
-  }
-  return complete(task, std::move(json));
+  return complete(task, task_result_json(task, reader_));
 }
 
 base::Result<nlohmann::ordered_json> ResultWriter::complete(const task::Task& task,
@@ -36,7 +31,7 @@ base::Result<nlohmann::ordered_json> ResultWriter::complete(const task::Task& ta
     ZKP_TRY(const auto retention, sources_.retention.get());
     retention_.emplace(retention);
   }
-  if (*retention_) json["expires_at"] = base::to_rfc3339(*task.finished_at + **retention_);
+  if (*retention_) json["expires_at"] = base::to_rfc3339(*shown_end(task, reader_) + **retention_);
   if (task.failure || task.statement.circuit.registered() == nullptr) return {std::move(json)};
   ZKP_TRY(const Standing standing, standing_of(task));
   if (standing.is_revoked) add_revocation(task, json);
@@ -53,7 +48,7 @@ base::Result<ResultWriter::Standing> ResultWriter::standing_of(const task::Task&
   if (!circuit.ok()) return standings_[id];
   return standings_[id] = {circuit->is_revoked,
                            label_of(*circuit) == statement::SetupKind::insecure,
-                           circuit->is_unjudged, circuit->timing == statement::Timing::uniform};
+                           circuit->is_unjudged};
 }
 
 }  // namespace zkp::cluster::gateway

@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 
 #include "cluster/gateway/lookup/circuit_directory.h"
+#include "cluster/gateway/requests/caller.h"
 #include "cluster/store/clock_store.h"
-#include "cluster/store/tasks.h"
 
 namespace zkp::cluster::gateway {
 
@@ -30,18 +30,20 @@ class Retention {
 };
 
 // Makes the JSON of the tasks of one response. It adds what a finished task does not know itself:
-// when it expires, whether its key is revoked or insecure, and how uniform its proof was. It looks
-// up each circuit only once. Calls block.
+// when it expires, and whether its key is revoked or insecure. It looks up each circuit only once.
+// Calls block.
 class ResultWriter {
  public:
   // REQUIRES: these objects outlive the writer.
   struct Sources {
     const CircuitDirectory& directory;
     const Retention& retention;
-    store::TaskStore& store;
   };
-  explicit ResultWriter(const Sources& sources) : sources_(sources) {}
+  ResultWriter(const Sources& sources, Caller reader)
+      : sources_(sources), reader_(std::move(reader)) {}
 
+  // Returns a task without its result and history.
+  base::Result<nlohmann::ordered_json> summarize(const task::Task& task);
   // Returns a task with its result, but without its history.
   base::Result<nlohmann::ordered_json> write(const task::Task& task);
   // Returns `json`, which a function of task_json.h has made of the task, with the additions.
@@ -50,11 +52,12 @@ class ResultWriter {
 
  private:
   struct Standing {
-    bool is_revoked = false, is_insecure = false, is_unjudged = false, is_uniform = false;
+    bool is_revoked = false, is_insecure = false, is_unjudged = false;
   };
   base::Result<Standing> standing_of(const task::Task& task);
 
   const Sources sources_;
+  Caller reader_;
   std::optional<std::optional<base::Duration>> retention_;  // It is read for the first task.
   std::map<statement::CircuitId, Standing> standings_;
 };

@@ -145,6 +145,7 @@ base::Result<store::Submission> Submissions::seal(const Caller& caller, const ba
                            .values_digest = std::move(hashed.values_digest),
                            .max_pending_of_project = caller.max_pending_tasks,
                            .now = now,
+                           .submitter = caller.key_id.value_or(""),
                            .is_from_visitor = caller.is_visitor(),
                            .has_upload = request.upload.has_value()};
 }

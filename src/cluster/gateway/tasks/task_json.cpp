@@ -16,12 +16,9 @@ ordered_json result_json(const statement::JsonProof& proof, statement::InputKind
   if (kind == statement::InputKind::share) {
     return {{"answer", ordered_json::parse(proof.proof_json, nullptr, false)}, {"verified", false}};
   }
-  ordered_json json{
-      {"proof", ordered_json::parse(proof.proof_json, nullptr, false)},
-      {"public_signals", ordered_json::parse(proof.public_signals_json, nullptr, false)},
-      {"verified", true}};
-  if (!proof.receipt.empty()) json["receipt"] = proof.receipt;
-  return json;
+  return {{"proof", ordered_json::parse(proof.proof_json, nullptr, false)},
+          {"public_signals", ordered_json::parse(proof.public_signals_json, nullptr, false)},
+          {"verified", true}};
 }
 
 void add_time(ordered_json& json, const char* name, const std::optional<base::Time>& time) {
@@ -78,12 +75,14 @@ void add_reason(ordered_json& error, const Task& task) {
     add(has_signals ? Reason::wrong_input : Reason::malformed, given);
 }
 
-ordered_json attempt_json(const AttemptRecord& attempt) {
+ordered_json attempt_json(const AttemptRecord& attempt, bool has_times) {
   ordered_json json{{"attempt", attempt.attempt.value}};
   if (!attempt.worker.value.empty()) json["worker_id"] = attempt.worker.value;
-  add_time(json, "assigned_at", attempt.assigned_at);
-  add_time(json, "started_at", attempt.started_at);
-  add_time(json, "ended_at", attempt.ended_at);
+  if (has_times) {
+    add_time(json, "assigned_at", attempt.assigned_at);
+    add_time(json, "started_at", attempt.started_at);
+    add_time(json, "ended_at", attempt.ended_at);
+  }
   if (!attempt.outcome.empty()) json["outcome"] = attempt.outcome;
   return json;
 }
@@ -111,6 +110,13 @@ void add_stages(ordered_json& json, const Task& task, const AttemptRecord& attem
   json["references_used"] = stages.has_references;
 }
 
+void add_timing(ordered_json& json, std::optional<statement::Timing> timing,
+                bool witness_time_varies) {
+  if (!timing) return;
+  json["timing"] = name_of(*timing);
+  if (plan_work(*timing).is_uniform) json["witness_time_varies"] = witness_time_varies;
+}
+
 void withdraw_verdict(const std::string& reason, ordered_json& json) {
   add_warning({"/circuit_type", reason}, json);
   if (json.contains("result")) json["result"]["verified"] = false;
@@ -122,7 +128,13 @@ std::string verification_key_path(const std::string& key_digest) {
   return "/api/v1/keys/" + key_digest + "/verification_key.json";
 }
 
-ordered_json task_summary_json(const Task& task) {
+std::optional<base::Time> shown_end(const Task& task, const Caller& caller) {
+  if (!task.finished_at || caller.sees_times_of(task)) return task.finished_at;
+  const base::Duration took = std::max(*task.finished_at - task.created_at, base::Duration(0));
+  return task.created_at + std::chrono::floor<std::chrono::minutes>(took);
+}
+
+ordered_json task_summary_json(const Task& task, const Caller& caller) {
   ordered_json json{{"task_id", task.id.to_string()},
                     {"status", name_of(task.status)},
                     {"circuit_type", task.statement.circuit.name().name},
@@ -140,10 +152,13 @@ ordered_json task_summary_json(const Task& task) {
   if (!task.worker.value.empty()) json["worker_id"] = task.worker.value;
   json["attempts"] = task.attempt.value;
   json["progress"] = task.progress;
+  add_timing(json, task.timing, task.witness_time_varies);
   json["created_at"] = base::to_rfc3339(task.created_at);
+  add_time(json, "completed_at", shown_end(task, caller));
+  // The start of a task is left out too, because it is the end of the worker's previous task.
+  if (!caller.sees_times_of(task)) return json;
   add_time(json, "assigned_at", task.assigned_at);
   add_time(json, "started_at", task.started_at);
-  add_time(json, "completed_at", task.finished_at);
   // The clocks of a gateway and a coordinator can differ by a tenth of a second.
   const auto ms = [](base::Duration time) { return std::max(time, base::Duration(0)).count(); };
   if (task.started_at) json["queue_ms"] = ms(*task.started_at - task.created_at);
@@ -153,30 +168,29 @@ ordered_json task_summary_json(const Task& task) {
   return json;
 }
 
-ordered_json task_result_json(const Task& task) {
-  ordered_json json = task_summary_json(task);
-  if (task.proof) json["result"] = result_json(*task.proof, task.statement.inputs);
+ordered_json task_result_json(const Task& task, const Caller& caller) {
+  ordered_json json = task_summary_json(task, caller);
+  if (!task.proof) return json;
+  json["result"] = result_json(*task.proof, task.statement.inputs);
+  if (!task.proof->receipt.empty() && caller.sees_times_of(task))
+    json["result"]["receipt"] = task.proof->receipt;
   return json;
 }
 
-ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& history) {
-  ordered_json json = task_result_json(task);
+ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& history,
+                       const Caller& caller) {
+  const bool has_times = caller.sees_times_of(task);
+  ordered_json json = task_result_json(task, caller);
   for (const AttemptRecord& attempt : history) {
-    if (attempt.stages) add_stages(json, task, attempt);
+    if (!attempt.stages) continue;
+    if (has_times) add_stages(json, task, attempt);
+    // Up to data format 5, only the attempt has the timing.
+    add_timing(json, attempt.stages->timing, attempt.stages->witness_time_varies);
   }
-  add_timing(history, json);
   json["history"] = ordered_json::array();
-  for (const AttemptRecord& attempt : history) json["history"].push_back(attempt_json(attempt));
+  for (const AttemptRecord& attempt : history)
+    json["history"].push_back(attempt_json(attempt, has_times));
   return json;
-}
-
-void add_timing(const std::vector<AttemptRecord>& history, ordered_json& json) {
-  for (const AttemptRecord& attempt : history) {
-    if (!attempt.stages || !attempt.stages->timing) continue;
-    json["timing"] = name_of(*attempt.stages->timing);
-    if (attempt.stages->timing == statement::Timing::uniform)
-      json["witness_time_varies"] = attempt.stages->witness_time_varies;
-  }
 }
 
 void add_warning(const base::ErrorDetail& warning, ordered_json& json) {

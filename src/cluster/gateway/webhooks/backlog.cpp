@@ -117,7 +117,8 @@ base::Status WebhookBacklog::load_retries(std::size_t limit) {
 }
 
 base::Status WebhookBacklog::enqueue(const std::vector<task::Task>& tasks) {
-  ResultWriter writer(deps_.results);
+  // Only admins can make webhooks.
+  ResultWriter writer(deps_.results, {.project = webhook_.project, .role = store::Role::admin});
   for (const task::Task& task : tasks) {
     if (!task.finished_at) return Error{ErrorCode::conflict, "the database was restored"};
     ZKP_TRY(const auto data, writer.write(task));

@@ -171,7 +171,8 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
 base::Status CircomProver::unroll(const LoadedFile& program, std::uint64_t memory_bytes,
                                   const std::stop_token& stop) const {
   const auto& loaded = dynamic_cast<const Program&>(program);
-  return loaded.unrolled.unroll(*loaded.program, memory_bytes, stop);
+  return loaded.unrolled.unroll(*loaded.program,
+                                std::min(memory_bytes, options_.witness_limits.memory_bytes), stop);
 }
 
 base::Status CircomProver::make_uniform(const LoadedFile& program,
@@ -301,6 +302,7 @@ Result<std::vector<Witness>> CircomProver::calculate_references(const systems::L
     if (time_left <= Clock::duration::zero()) return Error{ErrorCode::deadline_exceeded, "late"};
     ZKP_TRY(const circom::Inputs inputs, program->curve().read_inputs(json, {.is_accepted = true}));
     prover::Job timed = job.unwatched();
+    timed.timing = task.timing;
     timed.witness_time = std::chrono::ceil<std::chrono::milliseconds>(time_left);
     return engine::calculate_witness(*program, inputs, timed);
   };
@@ -361,8 +363,6 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
   if (program_bytes <= preparation.memory_bytes / 2) {
     preparation.program = program.get();
     preparation.memory_bytes -= program_bytes;
-  } else if (task.timing == statement::Timing::standard) {
-    preparation.memory_bytes = 0;  // Its time may vary, and faster sums would make that stand out.
   }
   ZKP_TRY(auto cache, engine::prepare(key, preparation, job));
   return std::move(cache.file);

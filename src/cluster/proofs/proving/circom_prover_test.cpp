@@ -186,6 +186,7 @@ TEST_F(CircomProverCacheTest, ABuiltInCircuitGetsTheCacheOfItsConstraints) {
   const std::uint64_t plain_bytes = key().memory_bytes();
   ASSERT_TRUE(prover_.use_cache(key(), cache).ok());
   EXPECT_EQ(key().memory_bytes(), plain_bytes + cache.bytes.size());
+  job_.timing = Timing::fastest;
   EXPECT_TRUE(proves());
   EXPECT_FALSE(key().has_refuted_cache());
 
@@ -203,6 +204,7 @@ TEST_F(CircomProverCacheTest, AProofRefutesACacheOfForgedConstraints) {
   const auto cache =
       prover_.make_cache({key(), {}, r1cs, kMemory, {}, Timing::fastest}, job_).value();
   ASSERT_TRUE(prover_.use_cache(key(), cache).ok());
+  job_.timing = Timing::fastest;
   EXPECT_TRUE(proves());
   EXPECT_TRUE(key().has_refuted_cache());
 }
@@ -252,37 +254,33 @@ class CircomProverUnrollingTest : public CircomProverReferenceTest {
   base::Result<statement::JsonProof> prove_marked() {
     return prove({"default:vote@1", InputKind::signals}, kMarked);
   }
-  void unroll_and_confirm() {
+  void unroll_and_prove() {
     ASSERT_TRUE(prover_.unroll(program(), 1 << 28, {}).ok());
-    ASSERT_EQ(program().program_mode(), ProgramMode::untested);
-    EXPECT_TRUE(prover_.export_unrolled(program()).empty());
     ASSERT_TRUE(prove_marked().ok());
-    ASSERT_EQ(program().program_mode(), ProgramMode::confirmed);
+    ASSERT_EQ(program().program_mode(), ProgramMode::unrolled);
   }
 };
 
-TEST_F(CircomProverUnrollingTest, ACacheHasTheTimingOfItsTaskAndIgnoresAnUnusableProgram) {
-  for (const Timing timing : {Timing::standard, Timing::uniform}) {
-    CacheTask task{.key = *files_.at(FileKind::key),
-                   .memory_bytes = 1 << 28,
-                   .timing = timing,
-                   .program = base::as_bytes("no program")};
-    const auto without = prover_.make_cache(task, job_).value();
-    task.program = wasm_;
-    const auto cache = prover_.make_cache(task, job_).value();
-    EXPECT_FALSE(std::ranges::equal(cache.bytes, without.bytes));
-    EXPECT_EQ(prover::engine::Cache::read(cache)->timing(), timing);
-    ASSERT_TRUE(prover_.use_cache(task.key, cache).ok());
-    EXPECT_TRUE(prove_marked().ok());
-    EXPECT_FALSE(task.key.has_refuted_cache());
-  }
+TEST_F(CircomProverUnrollingTest, AUniformCacheIgnoresAnUnusableProgram) {
+  CacheTask task{.key = *files_.at(FileKind::key),
+                 .memory_bytes = 1 << 28,
+                 .program = base::as_bytes("no program")};
+  const auto without = prover_.make_cache(task, job_).value();
+  task.program = wasm_;
+  const auto cache = prover_.make_cache(task, job_).value();
+  EXPECT_FALSE(std::ranges::equal(cache.bytes, without.bytes));
+  EXPECT_EQ(prover::engine::Cache::read(cache)->timing(), Timing::uniform);
+  ASSERT_TRUE(prover_.use_cache(task.key, cache).ok());
+  EXPECT_TRUE(prove_marked().ok());
+  EXPECT_FALSE(task.key.has_refuted_cache());
 }
 
-TEST_F(CircomProverUnrollingTest, AnExportedProgramIsTestedAgain) {
+TEST_F(CircomProverUnrollingTest, AnExportedProgramComesBackWithItsRanges) {
   EXPECT_EQ(prover_.unroll(program(), 100, {}).error().code, ErrorCode::too_large);
   const std::uint64_t interpreted_bytes = program().memory_bytes();
-  unroll_and_confirm();
+  unroll_and_prove();
   EXPECT_GT(program().memory_bytes(), interpreted_bytes);
+  const std::uint64_t unrolled_bytes = program().memory_bytes();  // The ranges are a part of it.
   const base::Bytes file = prover_.export_unrolled(program());
 
   load(FileKind::program, wasm_);
@@ -294,21 +292,21 @@ TEST_F(CircomProverUnrollingTest, AnExportedProgramIsTestedAgain) {
   }
   EXPECT_FALSE(prover_.use_unrolled(program(), base::ByteView(file).first(10)).ok());
   ASSERT_TRUE(prover_.use_unrolled(program(), file).ok());
-  EXPECT_EQ(program().program_mode(), ProgramMode::untested);
+  EXPECT_EQ(program().memory_bytes(), unrolled_bytes);
   EXPECT_TRUE(prove_marked().ok());
-  EXPECT_EQ(program().program_mode(), ProgramMode::confirmed);
+  EXPECT_EQ(program().program_mode(), ProgramMode::unrolled);
 }
 
 // Projects with the same .wasm share the loaded program.
 TEST_F(CircomProverUnrollingTest, AKeyThatDoesNotFitLeavesTheProgramUnrolled) {
-  unroll_and_confirm();
+  unroll_and_prove();
   auto system = circom::read_r1cs(circom::witness::test_file("weigh.r1cs")).value();
   for (auto& term : system.c.terms) term.coefficient = term.coefficient + term.coefficient;
   load_key_of(system);
   const auto refused = prove_marked();
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(fault_of(refused), "unsatisfied wtns");
-  EXPECT_EQ(program().program_mode(), ProgramMode::confirmed);
+  EXPECT_EQ(program().program_mode(), ProgramMode::unrolled);
 }
 
 TEST_F(CircomProverReferenceTest, TheCacheHasTheUsableReferences) {
@@ -319,6 +317,7 @@ TEST_F(CircomProverReferenceTest, TheCacheHasTheUsableReferences) {
                                                 {3, "it does not fit the circuit's inputs"}}));
   EXPECT_NE(base::as_text(cache.bytes).find("MARKER"), std::string::npos);
   ASSERT_TRUE(prover_.use_cache(*files_.at(FileKind::key), cache).ok());
+  job_.timing = Timing::fastest;
   for (const char* inputs : {kMarked, R"({"a": [9, 8, 7, 6, 5, 4], "b": 3})"}) {
     EXPECT_TRUE(prove({"default:vote@1", InputKind::signals}, inputs).ok());
   }

@@ -42,7 +42,8 @@ base::Result<std::shared_ptr<const prover::circom::witness::Steps>> read_steps_f
   if (!std::ranges::equal(base::sha256(content), file.subspan(content.size()))) return damaged;
   base::ArrayReader arrays(content);
   auto steps = prover::circom::witness::read_steps(arrays);
-  if (!steps || !arrays.is_complete()) return damaged;
+  // Steps that do not say whether they guess cannot serve uniform proofs.
+  if (!steps || !arrays.is_complete() || !steps->guesses_paths.has_value()) return damaged;
   return steps;
 }
 
@@ -54,8 +55,7 @@ class ThisCurvePrograms final : public UnrolledPrograms {
     if (is_graph(program)) return ProgramMode::graph;
     const auto [steps, trust] = circom_of(program).code().unrolled();
     if (trust == Trust::refuted) return ProgramMode::refuted;
-    if (!steps) return ProgramMode::interpreted;
-    return trust == Trust::confirmed ? ProgramMode::confirmed : ProgramMode::untested;
+    return steps ? ProgramMode::unrolled : ProgramMode::interpreted;
   }
 
   // Old versions of circom ask for far more memory than they touch. The components and the stack,
@@ -79,8 +79,8 @@ class ThisCurvePrograms final : public UnrolledPrograms {
 
   [[nodiscard]] base::Bytes export_file(const engine::WitnessProgram& program) const override {
     if (is_graph(program)) return {};
-    const auto [steps, trust] = circom_of(program).code().unrolled();
-    return trust == Trust::confirmed ? write_steps_file(*steps) : base::Bytes();
+    const auto steps = circom_of(program).code().unrolled().steps;
+    return steps ? write_steps_file(*steps) : base::Bytes();
   }
 
   base::Status use_file(const engine::WitnessProgram& program, base::ByteView file) const override {

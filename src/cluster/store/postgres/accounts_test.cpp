@@ -15,7 +15,7 @@ class PostgresAccountsTest : public PostgresTest {
  protected:
   static constexpr const char* kSubmitVote =
       "SELECT submit_one(gen_random_uuid(), 'default', 'vote', 'default:vote@1', 'signals', '', "
-      "'[]', 5, 3, 0, now(), NULL, NULL, '', 100000, 0, '', false, false, NULL)";
+      "'[]', 5, 3, 0, now(), NULL, NULL, '', 100000, 0, '', false, '', false, NULL)";
   inline static const CircuitName kVote{statement::kDefaultProject, "vote"};
 
   // Adds tasks that were cancelled with one attempt of 7 ms each, three in each second of 2020.

@@ -106,7 +106,7 @@ std::string submit_sql(int max_pending) {
   return fmt::format(
       "SELECT submit_one('00000000-0000-7000-8000-000000000001', 'default', 'test', 'test/2', "
       "'signals', '', '[]', 5, 3, 0, "
-      "now(), NULL, NULL, '', {}, 0, '', false, false, NULL)",
+      "now(), NULL, NULL, '', {}, 0, '', false, '', false, NULL)",
       max_pending);
 }
 
@@ -218,7 +218,7 @@ TEST_F(PostgresTest, AnOldSnapshotDoesNotSlowDownCounts) {
   const auto submit_tasks = [&](int count) {
     run(*outsider_, fmt::format(R"(DO $$ BEGIN FOR i IN 1..{} LOOP
       PERFORM submit_one(gen_random_uuid(), 'default', 'test', 'test/2', 'signals', '', '[]', 5, 3,
-                         0, now(), NULL, NULL, '', 100000, 0, '', false, false, NULL);
+                         0, now(), NULL, NULL, '', 100000, 0, '', false, '', false, NULL);
       COMMIT;
     END LOOP; END $$)",
                                 count));

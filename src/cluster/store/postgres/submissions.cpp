@@ -16,7 +16,7 @@ constexpr PgQuery kAdmissionState{
 constexpr PgQuery kSubmit{
     "submit",
     "SELECT outcome, pending, newly_wanted, earlier_id::text FROM submit_one($1::text::uuid, $15, "
-    "$2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $16, $17, $14, $18, $19, $20)"};
+    "$2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $16, $17, $14, $18, $19, $20, $21)"};
 constexpr PgQuery kSubmitAll{
     "submit_all",
     "SELECT " ZKP_TASK_COLUMNS
@@ -24,8 +24,8 @@ constexpr PgQuery kSubmitAll{
     "ARRAY(SELECT ROW(b.*)::new_task FROM "
     "unnest($1::text[]::uuid[], $2::text[], $3::text[], $4::text[], $5::bytea[], $6::text[], "
     "$7::bigint[], $8::bigint[], $9::bigint[], $10::timestamptz[], $11::timestamptz[], "
-    "$12::text[], $13::text[], $14::text[]) b), $16, $17, NULL, $18, $19, $20) WITH ORDINALITY s "
-    "CROSS JOIN LATERAL (SELECT (s.earlier).*) t ORDER BY s.ordinality"};
+    "$12::text[], $13::text[], $14::text[]) b), $16, $17, NULL, $18, $19, $20, $21) "
+    "WITH ORDINALITY s CROSS JOIN LATERAL (SELECT (s.earlier).*) t ORDER BY s.ordinality"};
 
 Params fields_of(const Submission& submission) {
   const task::Task task = accepted_task(submission);
@@ -43,10 +43,11 @@ Params fields_of(const Submission& submission) {
   return fields;
 }
 
-// Adds the parameters $15 to $18.
+// Adds the parameters $15 to $19.
 void add_sender(const Submission& submission, std::size_t max_pending, Params& params) {
   params.text(submission.project.value).count(max_pending);
   params.count(submission.max_pending_of_project).flag(submission.is_from_visitor);
+  params.text(submission.submitter);
 }
 
 // Adds an array with the labels of each task, or NULL if no task has any.

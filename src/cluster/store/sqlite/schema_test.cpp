@@ -3,7 +3,7 @@
 #include "cluster/store/sqlite/migrations.h"
 #include "cluster/store/testing/schema_file.h"
 
-// Compares api/sql/sqlite/schema.sql with the schema of a migrated database.
+// Tests the schema and the data of a migrated database.
 namespace zkp::cluster::store::sqlite {
 namespace {
 
@@ -20,6 +20,25 @@ TEST(Sqlite, TheSchemaFileIsCurrent) {
                                    "SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL "
                                    "ORDER BY type = 'view', tbl_name, type <> 'table', type, name");
   expect_current_schema_file("sqlite", statements.value());
+}
+
+TEST(Sqlite, TheTimingDefaultBecomesUniformUnlessTheCircuitHasReferences) {
+  constexpr std::size_t kWithDefault = 16;
+  const auto connection = DbConnection::open(":memory:", DbConnection::Mode::write).value();
+  const auto run = [&](const char* sql) { ASSERT_TRUE(connection->execute(sql).ok()) << sql; };
+  for (const char* migration : migrations().first(kWithDefault)) run(migration);
+  run("INSERT INTO circuits (id, project, circuit_type, created_at, timing, references_digest) "
+      "SELECT column1, 'p', 'c', 0, column2, column3 FROM (VALUES (1, 'default', ''), "
+      "(2, 'default', 'r'), (3, 'fastest', ''), (4, 'uniform', 'r'))");
+  for (const char* migration : migrations().subspan(kWithDefault)) run(migration);
+  EXPECT_EQ(connection->all<std::string>(read_text, "SELECT timing FROM live_circuits ORDER BY id")
+                .value(),
+            (std::vector<std::string>{"uniform", "fastest", "fastest", "uniform"}));
+}
+
+TEST(Stages, TheFormerTimingDefaultIsNotTakenForUniform) {
+  EXPECT_EQ(parse_stages(R"({"timing": "default"})")->timing, std::nullopt);
+  EXPECT_EQ(parse_stages(R"({"timing": "uniform"})")->timing, statement::Timing::uniform);
 }
 
 }  // namespace

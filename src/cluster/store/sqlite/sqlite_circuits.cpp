@@ -99,13 +99,8 @@ base::Result<Circuit> add_version(DbConnection& connection, const CircuitName& n
   ZKP_CHECK(connection.run(
       "INSERT INTO circuits (id, project, circuit_type, version, ready, circuit_digest, "
       "key_digest, program_digest, verification_key_json, setup_kind, constraint_count, "
-      "memory_bytes, created_at, inputs_json, proof_system, wire_count, timing) "
-      "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ifnull(("
-      "SELECT timing FROM live_circuits WHERE project = ?2 AND circuit_type = ?3 "
-      "AND timing = 'uniform' AND version IN ("
-      "(SELECT version FROM circuit_names WHERE project = ?2 AND circuit_type = ?3), "
-      "(SELECT max(version) FROM live_circuits WHERE project = ?2 AND circuit_type = ?3))"
-      "), 'default'))",
+      "memory_bytes, created_at, inputs_json, proof_system, wire_count) "
+      "VALUES (?, ?, ?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
       id.to_string(), name.project, name.name, last + 1, circuit.circuit_digest, circuit.key_digest,
       circuit.program_digest, circuit.verification_key_json, name_of(circuit.setup_kind),
       circuit.constraint_count, circuit.memory_bytes, circuit.created_at,

@@ -46,15 +46,14 @@ base::Status insert_task(DbConnection& connection, const task::Task& task,
       "INSERT INTO tasks (id, status, project, circuit_type, circuit_id, input_kind, priority, "
       "max_attempts, queue_rank, created_at, not_before, deadline_at, input_bytes, "
       "request_digest, values_digest, traceparent, is_of_visitor, has_upload, idempotency_key, "
-      "labels) VALUES (?, 'pending', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, nullif(?, "
-      "''), "
-      "nullif(?, ''))",
+      "labels, submitter) VALUES (?, 'pending', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, "
+      "nullif(?, ''), nullif(?, ''), ?)",
       id, task.project, circuit.name().name, circuit.to_string(), name_of(task.statement.inputs),
       task.priority, task.max_attempts, task::queue_rank(task.created_at, task.priority),
       task.created_at, task.not_before, task.deadline_at, task.input_bytes,
       submission.request_digest, submission.values_digest, task.trace.to_string(),
       task.is_from_visitor, task.has_upload, submission.idempotency_key,
-      task::labels_to_text(task.labels)));
+      task::labels_to_text(task.labels), task.submitter));
   ZKP_CHECK(index_labels(connection, task));
   return connection.run(
       "INSERT INTO task_inputs (task_id, sealed, expected_signals) VALUES (?, ?, ?)", id,

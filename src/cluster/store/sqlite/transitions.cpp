@@ -12,13 +12,14 @@ using OptionalText = std::optional<std::string_view>;
 
 // Writes all columns that a transition can change. A trigger deletes an ended task's inputs.
 base::Status save_task(DbConnection& connection, const task::Task& task) {
-  OptionalText proof, signals, failure_code, failure_message;
+  OptionalText proof, signals, timing, failure_code, failure_message;
   std::string_view receipt;
   if (task.proof) {
     proof = task.proof->proof_json;
     signals = task.proof->public_signals_json;
     receipt = task.proof->receipt;
   }
+  if (task.timing) timing = name_of(*task.timing);
   if (task.failure) {
     failure_code = name_of(task.failure->code);
     failure_message = task.failure->message;
@@ -27,11 +28,13 @@ base::Status save_task(DbConnection& connection, const task::Task& task) {
       "UPDATE tasks SET status = ?, attempt = ?, failures = ?, losses = ?, worker_id = ?, "
       "progress = ?, memory_floor_bytes = ?, input_bytes = ?, not_before = ?, assigned_at = ?, "
       "started_at = ?, finished_at = ?, proof_json = ?, public_signals_json = ?, receipt = ?, "
-      "circuit_digest = ?, key_digest = ?, failure_code = ?, failure_message = ? WHERE id = ?",
+      "circuit_digest = ?, key_digest = ?, timing = ?, witness_time_varies = ?, "
+      "failure_code = ?, failure_message = ? WHERE id = ?",
       name_of(task.status), task.attempt.value, task.failures, task.losses, task.worker.value,
       task.progress, task.memory_floor_bytes, task.input_bytes, task.not_before, task.assigned_at,
       task.started_at, task.finished_at, proof, signals, receipt, task.circuit_digest,
-      task.key_digest, failure_code, failure_message, task.id.to_string());
+      task.key_digest, timing, task.witness_time_varies, failure_code, failure_message,
+      task.id.to_string());
 }
 
 base::Status save_attempt(DbConnection& connection, const TaskId& id,

@@ -224,47 +224,25 @@ TEST_P(StoreConformance, ATimingChangesWithoutANewVersion) {
     return ok(store_->circuits().register_circuit(kVote, with_key("sha256:a"), kAnn, {}, timing))
         .timing;
   };
-  EXPECT_EQ(add({}), Timing::standard);
-  EXPECT_EQ(add(Timing::uniform), Timing::uniform);
-  EXPECT_EQ(add(Timing::uniform), Timing::uniform);
   EXPECT_EQ(add({}), Timing::uniform);
   EXPECT_EQ(add(Timing::fastest), Timing::fastest);
+  EXPECT_EQ(add(Timing::fastest), Timing::fastest);
+  EXPECT_EQ(add({}), Timing::fastest);
+  EXPECT_EQ(add(Timing::uniform), Timing::uniform);
   std::vector<std::string> changes;
   for (const AuditEntry& entry : ok(store_->accounts().audit_log({.project = kVote.project}))) {
     changes.push_back(entry.change);
   }
-  EXPECT_THAT(changes, ElementsAre("set the timing of vote@1 to fastest",
-                                   "set the timing of vote@1 to uniform", "registered vote@1"));
+  EXPECT_THAT(changes, ElementsAre("set the timing of vote@1 to uniform",
+                                   "set the timing of vote@1 to fastest", "registered vote@1"));
 }
 
-TEST_P(StoreConformance, OnlyTheTimingUniformIsInheritedFromTheCurrentOrTheLatestVersion) {
-  const auto add = [&](const char* key, std::optional<Timing> timing = {}) {
-    return ok(store_->circuits().register_circuit(kVote, with_key(key), kAnn, {}, timing)).timing;
-  };
-  add("sha256:a", Timing::fastest);
-  EXPECT_EQ(add("sha256:b"), Timing::standard);
-  add("sha256:b", Timing::uniform);
-  EXPECT_EQ(add("sha256:c"), Timing::uniform);
-  EXPECT_EQ(add("sha256:d", Timing::standard), Timing::standard);
-  EXPECT_EQ(add("sha256:e"), Timing::standard);
-  add("sha256:a", Timing::uniform);
-  EXPECT_EQ(add("sha256:f"), Timing::uniform);
-  EXPECT_EQ(ok(add_version({{"other"}, "vote"}, with_key("sha256:a"))).timing, Timing::standard);
-  EXPECT_EQ(ok(add_version({kVote.project, "poll"}, with_key("sha256:a"))).timing,
-            Timing::standard);
+TEST_P(StoreConformance, ANewVersionInheritsNoTiming) {
+  ok(store_->circuits().register_circuit(kVote, with_key("sha256:a"), kAnn, {}, Timing::fastest));
+  EXPECT_EQ(ok(add_version(kVote, with_key("sha256:b"))).timing, Timing::uniform);
+  ok(add_version({kVote.project, "poll"}, with_key("sha256:a")));
   EXPECT_EQ(ok(store_->circuits().find_circuit_by_key(kVote.project, "sha256:a")).timing,
             Timing::uniform);
-}
-
-TEST_P(StoreConformance, ReferencesMakeTheTimingFastestUnlessItIsUniform) {
-  const auto set = [&](const char* digest) {
-    return ok(store_->circuits().set_references({{kVote, 1}, digest, kAnn, now_}, {})).timing;
-  };
-  ok(add_version(kVote, with_key("sha256:a")));
-  EXPECT_EQ(set("sha256:r"), Timing::fastest);
-  EXPECT_EQ(set(""), Timing::standard);
-  ok(store_->circuits().register_circuit(kVote, with_key("sha256:a"), kAnn, {}, Timing::uniform));
-  EXPECT_EQ(set("sha256:r"), Timing::uniform);
 }
 
 TEST_P(StoreConformance, InputsCanBeNamedLater) {

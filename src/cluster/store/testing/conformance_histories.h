@@ -157,7 +157,8 @@ class StoreModel {
         stages = {.key = std::chrono::hours(2),
                   .proof = task::Stages::Duration(starts.size()),
                   .has_references = brings_start,
-                  .timing = brings_start ? statement::Timing::fastest : statement::Timing::uniform};
+                  .timing = brings_start ? statement::Timing::fastest : statement::Timing::uniform,
+                  .witness_time_varies = starts.size() % 3 == 0};
       }
       starts.push_back({id, attempt, started_at});
       completions.push_back(

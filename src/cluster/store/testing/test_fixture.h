@@ -35,7 +35,8 @@ class DriverTest : public testing::Test {
             .statement = {CircuitId::parse(circuit).value()},
             .sealed_inputs = base::to_bytes("sealed " + id.to_string()),
             .expected = {"[\"" + id.to_string() + "\"]"},
-            .now = now_};
+            .now = now_,
+            .submitter = "0123456789abcdef"};
   }
 
   base::SeededRandom random_{1};
