@@ -156,7 +156,7 @@ function print(title, runs) {
 
 /** The options of prepareKey(), or nothing if the circuit is not to be prepared. */
 function preparationOf(name, folder) {
-  if (existsSync(join(folder, "circuit.zkey.prepared"))) return { cache: "/circuit.zkey.prepared" };
+  if (existsSync(join(folder, "circuit.zkey.prepared"))) return { cache: "/circuit.zkey.prepared", timing: "fastest" };
   if (!options.prepared.split(",").includes(name)) return undefined;
   return existsSync(join(folder, "circuit.r1cs")) ? { r1cs: "/circuit.r1cs" } : {};
 }

@@ -48,11 +48,11 @@ export function knownPowers(power, ...flags) {
 
 /** Returns the output of a command, its CPU time and real time in milliseconds, and its peak memory. @param {string[]} command */
 export function timed(command) {
-  const begin = performance.now();
-  const output = run(["/usr/bin/time", "-f", "%U %S %M", "-o", file("time"), ...command]);
-  const ms = performance.now() - begin;
-  const [user, system, kib] = readFileSync(file("time"), "utf8").split(" ").map(Number);
-  return { output, cpuMs: 1000 * (user + system), ms, mib: kib / 1024 };
+  // The shell measures the times, because GNU time has only hundredths of a second, and Node is slow to start a program.
+  const shell = ["bash", "-c", 'TIMEFORMAT="%3R %3U %3S"; { time "$@" 2>&3; } 3>&2 2>"$0"', file("time")];
+  const output = run(["/usr/bin/time", "-f", "%M", "-a", "-o", file("time"), ...shell, ...command]);
+  const [real, user, system, kib] = readFileSync(file("time"), "utf8").replaceAll(",", ".").split(/\s/).map(Number);
+  return { output, cpuMs: 1000 * (user + system), ms: 1000 * real, mib: kib / 1024 };
 }
 
 /** Runs a command of the shell that gets a circuit's folder, and prints the milliseconds of a proof. */
