@@ -184,7 +184,8 @@ ZKP_API void zkp_program_free(zkp_program* program);
  * names a timing, the variable ZKP_TIMING does, which is read once. If that is misspelt, calls fail.
  *
  * The first uniform call with a program translates it. If its time can still depend on its inputs,
- * the job's warning callback is told so, once for each program. */
+ * the first job that has a warning callback is told so. A job that gives a key a cache for "fastest"
+ * is told if the key's proofs will leave that cache unused. */
 
 /* Takes "uniform" or "fastest", and "default" means "uniform". Anything else gives
  * ZKP_INVALID_ARGUMENT. */

@@ -10,7 +10,7 @@ import { join } from "node:path";
  */
 function callgrind(command, suffixes, settings = {}) {
   const folder = mkdtempSync(join(tmpdir(), "zkp-instructions-"));
-  const [counts, env] = [join(folder, "counts"), { ...process.env, ZKP_CACHE_MB: "0", ...settings, ZKP_KERNELS: "portable" }];
+  const [counts, env] = [join(folder, "counts"), { ...process.env, ZKP_DISK_CACHE_MIB: "0", ...settings, ZKP_KERNELS: "portable" }];
   // Threads that wait for work execute instructions too, so the command gets only one of the allowed processors.
   const processor = /^Cpus_allowed_list:\s*(\d+)/m.exec(readFileSync("/proc/self/status", "utf8"))[1];
   const valgrind = ["valgrind", "--tool=callgrind", `--callgrind-out-file=${counts}`];

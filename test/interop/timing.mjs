@@ -52,7 +52,10 @@ async function checkGroth16(source) {
   await check("fullprove does the same work the first time, and with what it has kept in the user's cache", () => {
     const counts = (folderOf) =>
       inputs.map((input, i) =>
-        countOfProcess([zkpProgram, "groth16", "fullprove", input, wasm, zkey, ...outputs()], { ZKP_CACHE_MB: "", XDG_CACHE_HOME: folderOf(i) }),
+        countOfProcess([zkpProgram, "groth16", "fullprove", input, wasm, zkey, ...outputs()], {
+          ZKP_DISK_CACHE_MIB: "",
+          XDG_CACHE_HOME: folderOf(i),
+        }),
       );
     const first = counts((i) => file(`cache${i}`));
     const later = counts((i) => file(`cache${1 - i}`));
@@ -138,7 +141,8 @@ async function checkProgramWith(condition) {
   const count = `function count(x) { var n = 0; while (${condition}) n++; return n; }`;
   const template = "template T() { signal input x; signal output y; y <-- count(x); y * y === y; }";
   const { wasm, zkey } = withKey(compile("loop", `pragma circom 2.0.0; ${count} ${template} component main = T();`));
-  const warning = /loop\.wasm: the time of the witness program can reveal its inputs.*loop.* in the function count, called in the template T/;
+  const warning =
+    /loop\.wasm: the time of the witness program can reveal its inputs.*loop.* in the function count, called in the template T/;
   assert.match(zkp("zkey", "prepare", zkey, "--wasm", wasm).stderr, warning);
   assert.match(await expectProof("groth16", zkey, "fullprove", saved("x.json", { x: 0 }), wasm, zkey, ...outputs()), warning);
   rmSync(zkey);

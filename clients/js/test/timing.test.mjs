@@ -277,14 +277,13 @@ test("a share has no timing", async (context) => {
   }
 });
 
-test("whoever demands uniform work hears once for each circuit that the time of its witness varies", async (context) => {
+test("a caller hears once for each circuit that the time of its witness varies", async (context) => {
   const gateway = await startGateway(context);
   for (const [index, call] of [SUBMISSIONS.prove, SUBMISSIONS.proveWitness, SUBMISSIONS.proveMany].entries()) {
     const [circuit, onWarning] = [`varies@${index}`, context.mock.fn()];
     for (const [varies, options, count] of [
       [false, UNIFORM, 0],
-      [true, {}, 0],
-      [true, UNIFORM, 1],
+      [true, {}, 1],
       [true, UNIFORM, 1],
     ]) {
       gateway.task = { ...completed, circuit, witness_time_varies: varies };

@@ -32,7 +32,8 @@ base::Status prove(const ProverPaths& arguments) {
   ZKP_TRY(const auto zkey, files::UserFile::open(arguments.zkey, Kind::zkey));
   auto found = std::async([&] { return prover::engine::find_flaws({.zkey = zkey.bytes()}); });
   ZKP_TRY(const auto wtns, files::UserFile::open(arguments.witness, Kind::wtns));
-  prover::engine::OneShotKey one_shot(arguments.zkey, job.timing, job.threads);
+  ZKP_TRY(const auto cache, prover::engine::UserCache::open());
+  prover::engine::OneShotKey one_shot(arguments.zkey, job.timing, job.threads, cache);
   ZKP_TRY_FILE(const auto key, arguments.zkey, one_shot.load(zkey.bytes(), statement::kGroth16));
   ZKP_TRY_FILE(const auto flaws, arguments.zkey, found.get());
   for (const prover::systems::Flaw& flaw : prover::systems::public_flaws(flaws)) {
@@ -41,7 +42,7 @@ base::Status prove(const ProverPaths& arguments) {
   job.ranges = one_shot.find_ranges(*key, job);
   ZKP_TRY_FILE(const auto proof, arguments.witness,
                bindings::compact_proof(*key, wtns.bytes(), job));
-  one_shot.keep_plan(*key);
+  if (const auto warning = one_shot.keep_plan(*key)) fmt::print(stderr, "Warning: {}\n", *warning);
   if (const auto reason = one_shot.beside().why_unused(*key)) {
     fmt::print(stderr, "Warning: {}. It is ignored; `zkp zkey prepare` makes a new one\n",
                files::about_file(one_shot.beside().path(), *reason).message);

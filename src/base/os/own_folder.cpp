@@ -17,8 +17,15 @@ bool make_own_folder([[maybe_unused]] const std::filesystem::path& folder) {
   ::mkdir(folder.c_str(), S_IRWXU);
   struct stat status = {};
   return ::lstat(folder.c_str(), &status) == 0 && S_ISDIR(status.st_mode) &&
-         status.st_uid == ::geteuid() && (status.st_mode & (S_IWGRP | S_IWOTH)) == 0 &&
-         ::access(folder.c_str(), W_OK) == 0;
+         status.st_uid == ::geteuid() && (status.st_mode & (S_IWGRP | S_IWOTH)) == 0;
+#endif
+}
+
+bool can_write_to([[maybe_unused]] const std::filesystem::path& own_folder) {
+#if defined(_WIN32) || defined(__wasm__)
+  return false;
+#else
+  return ::access(own_folder.c_str(), W_OK) == 0;
 #endif
 }
 

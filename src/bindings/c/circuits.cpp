@@ -125,7 +125,9 @@ zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
     ZKP_CHECK(require(path, "path"));
     ZKP_TRY(const auto options, job_of(job));
     ZKP_TRY(HeldKey held, HeldKey::open(path, options));
-    *key = key_handle_of(std::move(held), job).release();
+    auto handle = key_handle_of(std::move(held), job);
+    warn_if_cache_is_unused(*handle, job, options);
+    *key = handle.release();
     return {};
   };
   return call(ZKP_INVALID_ARGUMENT, work, key);

@@ -164,8 +164,10 @@ zkp_error* zkp_key_use_cache(zkp_key* key, const void* cache, size_t size, const
     const zkp::base::ByteView bytes(static_cast<const std::uint8_t*>(cache), size);
     ZKP_TRY_FILE(auto file, kCacheInMemory,
                  zkp::files::HeldFile::copy(bytes, zkp::files::Kind::cache));
-    return key->held.cache->use(zkp::base::SharedBytes::of(std::move(file)), kCacheInMemory,
-                                context);
+    ZKP_CHECK(
+        key->held.cache->use(zkp::base::SharedBytes::of(std::move(file)), kCacheInMemory, context));
+    warn_if_cache_is_unused(*key, job, context);
+    return {};
   };
   return call(ZKP_INVALID_ARGUMENT, work);
 }
@@ -176,7 +178,9 @@ zkp_error* zkp_key_use_cache_file(zkp_key* key, const char* path, const zkp_job*
     ZKP_CHECK(require(path, "path"));
     ZKP_TRY(const auto context, job_of(job));
     ZKP_TRY(auto file, KeyCache::read(path));
-    return key->held.cache->use(std::move(file), path, context);
+    ZKP_CHECK(key->held.cache->use(std::move(file), path, context));
+    warn_if_cache_is_unused(*key, job, context);
+    return {};
   };
   return call(ZKP_INVALID_ARGUMENT, work);
 }

@@ -26,6 +26,14 @@ void warn_if_time_varies(const zkp_program& program, const zkp_job* job,
   if (!program.has_warned.exchange(true)) warn(job, uniform.error().message);
 }
 
+void warn_if_cache_is_unused(const zkp_key& key, const zkp_job* job, const prover::Job& context) {
+  const auto in_use = key.held.cache->in_use();
+  if (!in_use.ok()) return;
+  const base::Status serves =
+      (*in_use)->cache.check_serves(with_timing_of(&key, nullptr, job, context).timing);
+  if (!serves.ok()) warn(job, (*in_use)->name + " is not used: " + serves.error().message);
+}
+
 }  // namespace zkp::bindings
 
 using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces

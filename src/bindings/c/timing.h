@@ -18,4 +18,7 @@ prover::Job with_timing_of(const zkp_key* key, const zkp_program* program, const
 void warn_if_time_varies(const zkp_program& program, const zkp_job* job,
                          const prover::Job& context);
 
+// Tells `job` if the key has a cache that its proofs will not use unless they name another timing.
+void warn_if_cache_is_unused(const zkp_key& key, const zkp_job* job, const prover::Job& context);
+
 }  // namespace zkp::bindings

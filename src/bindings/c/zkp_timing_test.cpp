@@ -77,7 +77,9 @@ TEST_F(TimingOfCalls, ACacheDoesNotWeakenAKey) {
   const auto prepared = key_from(zkey);
   ASSERT_EQ(prepare(prepared, job_with("fastest")), ZKP_OK);
   EXPECT_FALSE(proves_uniformly(prepared));
-  const auto key = open_key(KeyWithCache(zkey, export_cache(prepared).bytes).key.path());
+  const auto key =
+      open_key(KeyWithCache(zkey, export_cache(prepared).bytes).key.path(), job_with(nullptr));
+  EXPECT_THAT(warnings.back(), HasSubstr(".prepared is not used"));
   EXPECT_STREQ(zkp_key_timing(key), "uniform");
   EXPECT_TRUE(proves_uniformly(key));
 }

@@ -64,6 +64,10 @@ struct CircomProgram::State {
         digest(new_digest),
         options(std::move(new_options)) {}
 
+  [[nodiscard]] std::uint64_t unrolling_bytes() const {
+    return std::min(options.max_unrolling_bytes, options.limits.memory_bytes);
+  }
+
   const Curve& curve;
   const circom::witness::Program code;
   const circom::Digest digest;
@@ -152,9 +156,7 @@ base::Status CircomProgram::unroll_for_uniform_time(bool accepts_foreign,
   // A witness without a proof cannot use foreign steps, so they do not make up for a failure.
   ZKP_CHECK(state_->unrolling_result);
   if (has_steps && accepts_foreign) return {};
-  const Options& options = state_->options;
-  UnrollLimits limits = UnrollLimits::for_memory(
-      std::min(options.max_unrolling_bytes, options.limits.memory_bytes), stop);
+  UnrollLimits limits = UnrollLimits::for_memory(state_->unrolling_bytes(), stop);
   limits.time =
       std::min(limits.time / kWitnessesPerUnrolling, witness_time) * kWitnessesPerUnrolling;
   base::Status unrolled = unroll_anew(limits);
@@ -195,13 +197,31 @@ base::Bytes CircomProgram::export_steps(std::uint64_t memory_bytes,
 
 base::Bytes CircomProgram::export_own_steps() const {
   const auto [steps, trust] = code().unrolled();
-  if (!steps || trust == circom::witness::Program::Trust::foreign) return {};
   base::ArrayWriter arrays;
-  circom::witness::write_steps(*steps, arrays);
+  if (steps && trust != circom::witness::Program::Trust::foreign) {
+    circom::witness::write_steps(*steps, arrays);
+  } else if (const std::scoped_lock lock(state_->unrolling_mutex); !state_->unrolling_result.ok()) {
+    const base::Error& error = state_->unrolling_result.error();
+    const bool is_too_large = error.code == base::ErrorCode::too_large;
+    arrays.add(std::vector{is_too_large ? state_->unrolling_bytes() : UINT64_MAX});
+    arrays.add(std::vector(error.message.begin(), error.message.end()));
+  }
   return std::move(arrays).to_bytes();
 }
 
 bool CircomProgram::import_own_steps(base::ByteView steps) const {
+  // A failure is stored as the largest limit of memory for which it is known, and its message.
+  base::ArrayReader failure(steps);
+  const auto limit = failure.view<std::uint64_t>();
+  const std::string_view message = base::as_text(failure.view<std::uint8_t>());
+  if (failure.is_complete() && limit.size() == 1) {
+    if (state_->unrolling_bytes() > limit[0]) return false;
+    const std::scoped_lock lock(state_->unrolling_mutex);
+    state_->unrolling_result = base::Error{
+        limit[0] == UINT64_MAX ? base::ErrorCode::failed_precondition : base::ErrorCode::too_large,
+        std::string(message)};
+    return true;
+  }
   base::ArrayReader arrays(steps);
   auto read = circom::witness::read_steps(arrays);
   if (!read || !arrays.is_complete() || read->witness_size != wire_count()) return false;

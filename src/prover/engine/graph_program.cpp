@@ -42,13 +42,14 @@ class GraphProgram final : public WitnessProgram {
     return graph_.steps().ranges;
   }
 
-  // Caches do not hold the steps of a graph.
+  // The caches of keys do not hold the steps of a graph.
   [[nodiscard]] bool inputs_are_wires() const override { return false; }
   [[nodiscard]] base::Bytes export_steps(std::uint64_t /*memory_bytes*/,
                                          const std::stop_token& /*stop*/) const override {
     return {};
   }
   bool import_steps(base::ByteView /*steps*/) const override { return false; }
+  [[nodiscard]] base::Bytes export_own_steps() const override { return graph_.store(); }
 
  private:
   const Curve& curve_;
@@ -59,11 +60,14 @@ class GraphProgram final : public WitnessProgram {
 }  // namespace
 
 base::Result<std::unique_ptr<const WitnessProgram>> read_graph_program(
-    const Curve& curve, base::ByteView file, const circom::Limits& limits) {
-  ZKP_TRY(GraphFile graph, GraphFile::read(file, limits));
+    const Curve& curve, base::ByteView file, const WitnessProgram::Options& options) {
+  std::optional<GraphFile> graph = GraphFile::restore(options.steps_of_graph);
+  if (!graph) {
+    ZKP_TRY(graph, GraphFile::read(file, options.limits));
+  }
   const circom::Digest digest =
       math::parallel::run_on(1, [file] { return circom::digest_of(file); });
-  return {std::make_unique<GraphProgram>(curve, std::move(graph), digest)};
+  return {std::make_unique<GraphProgram>(curve, *std::move(graph), digest)};
 }
 
 }  // namespace zkp::prover::engine::inline ZKP_CURVE

@@ -41,7 +41,7 @@ class ThisCurve final : public Curve {
   base::Result<std::unique_ptr<const WitnessProgram>> read_program(
       base::ByteView wasm, const WitnessProgram::Options& options) const override {
     if (circom::witness::GraphFile::recognizes(wasm))
-      return read_graph_program(*this, wasm, options.limits);
+      return read_graph_program(*this, wasm, options);
     ZKP_TRY(CircomProgram program, CircomProgram::read(*this, wasm, options));
     return {std::make_unique<CircomProgram>(std::move(program))};
   }

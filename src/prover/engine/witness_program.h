@@ -29,6 +29,8 @@ class WitnessProgram {
     std::function<void(const base::Error& reason)> on_not_unrolled = {};
     // The memory that the thread may use for unrolling.
     std::uint64_t max_unrolling_bytes = UINT64_MAX;
+    // If the file is a graph, this may be its export_own_steps(), so that it need not be compiled.
+    base::ByteView steps_of_graph = {};
   };
   enum class Mode : std::uint8_t {
     interpreted,
@@ -79,9 +81,9 @@ class WitnessProgram {
   virtual bool import_steps(base::ByteView steps) const = 0;
 
   // These two are for a place that only this user can write. The first serializes the steps that this
-  // process has made, and returns nothing if there are none. The second trusts such bytes like its
-  // own work, and returns false if it cannot read them. REQUIRES: they are of the same program.
-  [[nodiscard]] virtual base::Bytes export_own_steps() const { return {}; }
+  // process has made, or the reason why it could make none. Otherwise it returns nothing. The second trusts such bytes like its
+  // own work, and returns false if it cannot read them, or may succeed with its own limits. REQUIRES: they are of the same program.
+  [[nodiscard]] virtual base::Bytes export_own_steps() const = 0;
   virtual bool import_own_steps(base::ByteView /*steps*/) const { return false; }
 };
 

@@ -85,8 +85,8 @@ class LoadedKey {
   // Writes the key's part of a small cache, which has what the latest uniform proof has derived from
   // the key and the ranges. Returns false, and writes nothing, if there is nothing new to keep.
   virtual bool write_plan(base::ArrayWriter& /*out*/) const { return false; }
-  // Returns whether a cache has given the key a range, known or not, for each wire.
-  [[nodiscard]] virtual bool has_ranges() const { return false; }
+  // Returns whether a witness has ever been outside the ranges of its job.
+  [[nodiscard]] virtual bool were_ranges_broken() const { return false; }
   // Returns the ranges that follow from the constraints. Fails if those are not the key's, or if the
   // proof system has no use for ranges.
   virtual base::Result<WireRanges> ranges_of_constraints(base::ByteView /*r1cs*/,

@@ -18,12 +18,14 @@ export function explainTimingRefusal(error: unknown): unknown {
 
 const circuitsWarnedOf = new Set<string>();
 
-/** Warns a caller who has demanded uniform work, once for each version of a circuit. Its owner has learnt it at the registration. */
+/** Warns once for each version of a circuit. */
 export function warnIfTimeVaries(
   { circuit, witness_time_varies }: { circuit: string; witness_time_varies?: boolean },
-  options: TimingOptions & { onWarning?: (message: string) => void },
+  options: { onWarning?: (message: string) => void },
 ): void {
-  if (!witness_time_varies || circuitsWarnedOf.has(circuit) || !timingOfTask(options)) return;
+  if (!witness_time_varies || circuitsWarnedOf.has(circuit)) return;
   circuitsWarnedOf.add(circuit);
-  (options.onWarning ?? warnOnce)(`${circuit}: the time of the witness program can reveal its inputs even with the timing "uniform"`);
+  (options.onWarning ?? warnOnce)(
+    `${circuit}: the time of the witness program can reveal its inputs; for a .wasm, \`zkp wtns calculate\` names the template`,
+  );
 }

@@ -69,7 +69,7 @@ class _Job[T]:
 def run_job[T](work: Callable[[Handle], T], threads: int, on_progress: Progress | None, stop: Stop, *, warns: bool = False) -> T:
     """Runs `work` with a new job, and waits for it.
 
-    `warns` passes on the library's warnings about inputs. Python's exit stops a job that has warnings or progress to report, and
+    `warns` passes on the library's warnings. Python's exit stops a job that has warnings or progress to report, and
     the work then starts again without them.
     """
     threads = operator.index(threads)

@@ -68,7 +68,7 @@ class Circuit:
 
         self._threads = threads
         self._paths = [os.path.abspath(file) if isinstance(file, (str, os.PathLike)) else None for file in (wasm, zkey) if file is not None]
-        self._program, self._key = run_job(load, threads, None, Stop())
+        self._program, self._key = run_job(load, threads, None, Stop(), warns=True)
         for check, harmless in (("key_check_safety", "development_key"), ("key_check_cache", "not_found")):
             try:
                 call(check, self._key)

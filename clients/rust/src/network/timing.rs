@@ -20,8 +20,8 @@ pub fn warn_of_varying_time(circuit: &str) {
     let is_first = WARNED.lock().unwrap_or_else(PoisonError::into_inner).insert(circuit.into());
     if is_first {
         log::warn!(
-            "{circuit}: the time of the witness program can reveal its inputs even with the timing \
-             \"uniform\""
+            "{circuit}: the time of the witness program can reveal its inputs; \
+             for a .wasm, `zkp wtns calculate` names the template"
         );
     }
 }

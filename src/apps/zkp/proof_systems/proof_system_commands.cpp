@@ -31,7 +31,7 @@ void warn_if_unused(const engine::CacheBesideKey& cache, const prover::systems::
 }
 
 void finish_with(const engine::OneShotKey& one_shot, const prover::systems::LoadedKey& key) {
-  one_shot.keep_plan(key);
+  if (const auto warning = one_shot.keep_plan(key)) cli::say_warning("zkp: ", *warning);
   if (one_shot.beside().has_cache() && key.cache_state() == prover::systems::CacheState::refuted)
     warn_if_unused(one_shot.beside(), key);
 }
@@ -99,7 +99,8 @@ base::Status prove(const ProveArguments& arguments, const cli::Environment& envi
                engine::system_of_key(zkey.bytes()).public_count(zkey.bytes()));
   ZKP_TRY(const auto witness, read_witness_file(engine::curve_of_file(zkey.bytes()), wtns,
                                                 arguments.witness, public_count));
-  engine::OneShotKey one_shot(arguments.zkey, arguments.timing, arguments.threads);
+  ZKP_TRY(const auto cache, engine::UserCache::open());
+  engine::OneShotKey one_shot(arguments.zkey, arguments.timing, arguments.threads, cache);
   ZKP_TRY_FILE(const auto key, arguments.zkey, one_shot.load(zkey.bytes(), arguments.system));
   flaws.warn_if_unsafe();
   warn_if_unused(one_shot.beside(), *key);
@@ -123,7 +124,9 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
                                  environment.stop));
   ZKP_TRY(const auto zkey, UserFile::open(arguments.zkey, Kind::zkey));
   FlawSearch flaws(arguments.zkey, zkey.bytes());
-  engine::OneShotKey one_shot(arguments.zkey, arguments.timing, arguments.threads);
+  ZKP_TRY(const auto cache, engine::UserCache::open());
+  engine::OneShotKey one_shot(arguments.zkey, arguments.timing, arguments.threads, cache,
+                              arguments.files.wasm);
   // The key is checked while this thread calculates the witness.
   const auto load = [&] { return one_shot.load(zkey.bytes(), arguments.system); };
   const auto key = std::async(std::launch::async, load).share();

@@ -17,7 +17,8 @@ base::Status make_uniform_or_warn(const prover::engine::WitnessProgram& program,
                                   const std::stop_token& stop) {
   namespace engine = prover::engine;
   if (!plan_work(timing).is_uniform) return {};
-  base::Status made = engine::make_uniform_once(program, wasm, engine::UserCache::open(), stop);
+  ZKP_TRY(const auto cache, engine::UserCache::open());
+  base::Status made = engine::make_uniform_once(program, wasm, cache, stop);
   base::MappedFile::evict(wasm);
   return warn_unless_uniform(std::move(made), path);
 }

@@ -13,7 +13,7 @@ using statement::Timing;
 base::Status warn_unless_uniform(base::Status made, const std::string& path);
 
 // Unrolls the program of `wasm`, or finds it in the user's cache, if the timing needs that, and warns if its time can still reveal its inputs. The
-// only error is `cancelled`. REQUIRES: `wasm` is mapped, as a UserFile of that kind is.
+// only errors are `cancelled` and a wrong limit of the cache. REQUIRES: `wasm` is mapped, as a UserFile of that kind is.
 base::Status make_uniform_or_warn(const prover::engine::WitnessProgram& program,
                                   base::ByteView wasm, const std::string& path, Timing timing,
                                   const std::stop_token& stop);

@@ -7,6 +7,7 @@
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/witness_sources.h"
 #include "base/os/resources.h"
+#include "prover/engine/one_shot/kept_steps.h"
 
 namespace zkp::apps {
 namespace {
@@ -44,8 +45,9 @@ base::Status refuse_missing_inputs(const prover::engine::WitnessProgram& program
 
 base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
     const UserFile& wasm) {
-  return prover::engine::read_program(
-      wasm.bytes(), {.max_unrolling_bytes = base::usable_resources().memory_bytes / 2});
+  ZKP_TRY(const auto cache, prover::engine::UserCache::open());
+  return prover::engine::read_program_once(
+      wasm.bytes(), {.max_unrolling_bytes = base::usable_resources().memory_bytes / 2}, cache);
 }
 
 void add_reduce_inputs_option(CLI::App& command, bool& reduce_inputs) {

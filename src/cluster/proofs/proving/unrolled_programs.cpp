@@ -44,7 +44,7 @@ base::Result<std::shared_ptr<const prover::circom::witness::Steps>> read_steps_f
   auto steps = prover::circom::witness::read_steps(arrays);
   // Steps that do not say whether they guess cannot serve uniform proofs.
   if (!steps || !arrays.is_complete() || !steps->guesses_paths.has_value()) return damaged;
-  return steps;
+  return {std::move(steps)};
 }
 
 class ThisCurvePrograms final : public UnrolledPrograms {

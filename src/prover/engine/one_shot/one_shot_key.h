@@ -10,8 +10,9 @@ namespace zkp::prover::engine {
 // neither make that plan nor check the key's points.
 class OneShotKey {
  public:
+  // `program` is the path of the witness program, if the process has one.
   OneShotKey(const std::string& path, Timing timing, unsigned threads,
-             std::optional<UserCache> cache = UserCache::open());
+             std::optional<UserCache> cache, const std::string& program = {});
 
   [[nodiscard]] const CacheBesideKey& beside() const { return beside_; }
 
@@ -21,17 +22,22 @@ class OneShotKey {
   // Returns ranges for the job of the proof, if files beside the key show some that it lacks.
   [[nodiscard]] std::shared_ptr<const WireRanges> find_ranges(const systems::LoadedKey& key,
                                                               const Job& job) const;
-  // Call this after a valid proof.
-  void keep_plan(const systems::LoadedKey& key) const;
+  // Call this after a valid proof. If that has shown the ranges of a file beside the key to be wrong,
+  // later processes ignore them, and the result is a warning for the user.
+  [[nodiscard]] std::optional<std::string> keep_plan(const systems::LoadedKey& key) const;
 
  private:
   [[nodiscard]] std::string name_of_plan() const;
+  base::Result<std::unique_ptr<const systems::LoadedKey>> load_with_plan(base::ByteView zkey,
+                                                                         std::string_view system);
 
-  std::string path_;
   unsigned threads_;
   CacheBesideKey beside_;
   std::optional<UserCache> cache_;
   bool makes_own_plan_;
+  std::vector<std::filesystem::path> files_beside_;
+  std::string sources_;  // The names, sizes and dates of all files that can give ranges.
+  bool has_kept_plan_ = false;
   circom::Digest digest_ = {};  // The digest of the key, if its plan can be kept.
 };
 

@@ -44,6 +44,7 @@ class OneShot : public testing::Test {
   struct Run {
     CacheState state;
     std::shared_ptr<const WireRanges> ranges;
+    std::string warning;
   };
   Run prove_once(Timing timing = Timing::uniform, std::shared_ptr<const WireRanges> ranges = {}) {
     OneShotKey one_shot((folder_.path() / "product_final.zkey").string(), timing, 1, cache_);
@@ -51,9 +52,8 @@ class OneShot : public testing::Test {
     Job job{.kernels = **math::choose_kernels(), .random = random_, .timing = timing};
     job.ranges = ranges ? ranges : one_shot.find_ranges(*key, job);
     EXPECT_TRUE(prove(*key, read_witness(*key, test_file("product.wtns")).value(), job).ok());
-    one_shot.keep_plan(*key);
     EXPECT_FALSE(one_shot.beside().why_unused(*key));
-    return {key->cache_state(), job.ranges};
+    return {key->cache_state(), job.ranges, one_shot.keep_plan(*key).value_or("")};
   }
 
   const base::TemporaryFolder folder_;
@@ -92,6 +92,16 @@ TEST_F(OneShot, AFullCacheDropsWhatWasNotUsedForTheLongestTime) {
   cache_->store("file_f", {as_bytes(content), as_bytes(content), as_bytes(content)});
   EXPECT_EQ(files_with("").size(), 4U);
   for (const char* name : {"file_b", "file_f"}) EXPECT_EQ(found(name), "nothing");
+}
+
+TEST_F(OneShot, ACacheRemovesWhatKilledProcessesLeftAndNoOtherFiles) {
+  for (const std::string name : {"notes.txt", "zkp-0.0.1-5.unfinished"}) {
+    put("cache/zkp/" + name, Bytes(name == "notes.txt" ? 5 * kMiB : 1));
+    fs::last_write_time(kept_ / name, fs::file_time_type::clock::now() - std::chrono::hours(2));
+  }
+  cache_->store("a", {});
+  EXPECT_EQ(files_with("notes").size(), 1U);
+  EXPECT_THAT(files_with("unfinished"), testing::IsEmpty());
 }
 
 TEST_F(OneShot, ManyWritersLeaveOneWholeFile) {
@@ -143,6 +153,40 @@ TEST_F(OneShot, TheNextProcessHasTheStepsOfExactlyTheSameProgram) {
   EXPECT_FALSE(make_uniform_once(*without_memory(), with_same_digest, cache_, {}).ok());
 }
 
+TEST_F(OneShot, TheNextProcessKnowsThatUnrollingFailsWithinItsLimit) {
+  const Bytes wasm = circom::witness::test_file("weigh.wasm");
+  const auto with_memory = [&](std::uint64_t size_bytes) {
+    return read_program(wasm, {.max_unrolling_bytes = size_bytes}).value();
+  };
+  const base::Status failed = make_uniform_once(*with_memory(200), wasm, cache_, {});
+  ASSERT_FALSE(failed.ok());
+  // Another attempt would store the failure with its smaller limit.
+  const std::string stored = base::read_file(files_with(".steps").at(0)).value();
+  EXPECT_EQ(make_uniform_once(*with_memory(100), wasm, cache_, {}).error().message,
+            failed.error().message);
+  EXPECT_EQ(base::read_file(files_with(".steps").at(0)).value(), stored);
+  EXPECT_TRUE(make_uniform_once(*with_memory(kMiB), wasm, cache_, {}).ok());
+}
+
+TEST_F(OneShot, TheNextProcessHasTheStepsOfAGraph) {
+  const WitnessProgram::Options without_memory{.limits = {.memory_bytes = 1}};
+  const Job job{.kernels = **math::choose_kernels(), .random = random_};
+  const auto outcome = [&](const WitnessProgram& graph, std::string_view json) {
+    const auto witness = calculate_witness(graph, *graph.curve().read_inputs(json, {}), job);
+    if (!witness.ok()) return witness.error().message;
+    return std::string(base::as_text(graph.curve().write_witness(*witness).reveal()));
+  };
+  for (const char* name : {"graphs/product.wcd", "graphs/product-002.wcd"}) {
+    const Bytes file = test_file(name);
+    EXPECT_FALSE(read_program_once(file, without_memory, cache_).ok());
+    const auto compiled = read_program_once(file, {}, cache_).value();
+    const auto kept = read_program_once(file, without_memory, cache_).value();
+    EXPECT_EQ(outcome(*kept, R"({"x": 5, "y": 7})"), circom::test_text("product.wtns"));
+    EXPECT_EQ(outcome(*kept, "{}"), outcome(*compiled, "{}"));
+    EXPECT_EQ(*kept->ranges(), *compiled->ranges());
+  }
+}
+
 TEST_F(OneShot, TheNextProcessHasThePlanOfAUniformProof) {
   EXPECT_EQ(prove_once(Timing::fastest).state, CacheState::none);
   EXPECT_THAT(files_with(""), testing::IsEmpty());
@@ -162,17 +206,24 @@ TEST_F(OneShot, RangesComeOnceFromTheFilesOfTheSameCircuit) {
     const Run next = prove_once();
     EXPECT_TRUE(next.state == CacheState::in_use && !next.ranges) << name;
     fs::remove(folder_.path() / name);
-    fs::remove(files_with(".plan").at(0));
+    EXPECT_FALSE(prove_once().ranges) << name;
   }
 }
 
 TEST_F(OneShot, RangesThatAWitnessBreaksAreNotTriedAgain) {
   put("product.wasm", test_file("product.wasm"));
   const auto wires = load_key(zkey_.bytes()).value()->wire_count();
-  prove_once(Timing::uniform, std::make_shared<WireRanges>(wires, ValueRange{0, 1}));
-  const Run next = prove_once();
-  EXPECT_EQ(next.state, CacheState::in_use);
-  EXPECT_FALSE(next.ranges);
+  EXPECT_THAT(
+      prove_once(Timing::uniform, std::make_shared<WireRanges>(wires, ValueRange{0, 1})).warning,
+      testing::HasSubstr("product.wasm is of another version"));
+  for (const CacheState state : {CacheState::none, CacheState::in_use}) {
+    const Run next = prove_once();
+    EXPECT_EQ(next.state, state);
+    EXPECT_TRUE(!next.ranges && next.warning.empty());
+  }
+  fs::last_write_time(folder_.path() / "product.wasm",
+                      fs::file_time_type::clock::now() + std::chrono::hours(1));
+  EXPECT_TRUE(prove_once().ranges);
 }
 
 }  // namespace

@@ -38,28 +38,41 @@ std::vector<fs::path> candidates(const fs::path& key_path, std::string_view exte
   return paths;
 }
 
+// A small key gains little from ranges, so its program may not take long to show them. Usual
+// programs need less than a quarter of these limits.
+WitnessProgram::Options limits_for(const systems::LoadedKey& key, std::uint64_t memory_bytes) {
+  const std::uint64_t wires = key.wire_count() + std::uint64_t{2000};
+  return {.limits = {.time = std::chrono::milliseconds(wires / 50)},
+          .max_unrolling_bytes = std::min(memory_bytes, 6000 * wires)};
+}
+
 }  // namespace
 
-std::shared_ptr<const WireRanges> ranges_beside_key(const fs::path& key_path,
-                                                    const systems::LoadedKey& key,
-                                                    const std::optional<UserCache>& cache,
-                                                    const Job& job) {
+std::vector<fs::path> files_beside_key(const fs::path& key_path) {
+  std::vector<fs::path> files = candidates(key_path, ".wasm");
+  std::ranges::move(candidates(key_path, ".r1cs"), std::back_inserter(files));
+  return files;
+}
+
+std::shared_ptr<const WireRanges> ranges_of_files(std::span<const fs::path> files,
+                                                  const systems::LoadedKey& key,
+                                                  const std::optional<UserCache>& cache,
+                                                  const Job& job) {
   const std::uint64_t memory_bytes = base::usable_resources().memory_bytes / 4;
-  for (const fs::path& path : candidates(key_path, ".wasm")) {
-    const auto wasm = base::MappedFile::open(path);
-    if (!wasm.ok()) continue;
-    const auto program = read_program(wasm->bytes(), {.max_unrolling_bytes = memory_bytes});
-    if (!program.ok() || !check_one_circuit(key, **program).ok()) continue;
-    (void)make_uniform_once(**program, wasm->bytes(), cache, job.stop);
-    if (auto ranges = (*program)->ranges()) return ranges;
-  }
-  if (!cache) return nullptr;
-  for (const fs::path& path : candidates(key_path, ".r1cs")) {
-    const auto r1cs = base::MappedFile::open(path);
-    if (!r1cs.ok() || 3 * std::uint64_t{r1cs->bytes().size()} > memory_bytes) continue;
-    auto ranges = math::parallel::run_on(
-        job.threads, [&] { return key.ranges_of_constraints(r1cs->bytes(), job); });
-    if (ranges.ok()) return std::make_shared<const WireRanges>(*std::move(ranges));
+  for (const fs::path& path : files) {
+    const auto file = base::MappedFile::open(path);
+    if (!file.ok()) continue;
+    if (path.extension() == ".wasm") {
+      const auto program = read_program(file->bytes(), limits_for(key, memory_bytes));
+      if (!program.ok() || !check_one_circuit(key, **program).ok()) continue;
+      (void)make_uniform_once(**program, file->bytes(), cache, job.stop);
+      if (auto ranges = (*program)->ranges()) return ranges;
+    } else if (cache && cache->is_writable() &&
+               3 * std::uint64_t{file->bytes().size()} <= memory_bytes) {
+      auto ranges = math::parallel::run_on(
+          job.threads, [&] { return key.ranges_of_constraints(file->bytes(), job); });
+      if (ranges.ok()) return std::make_shared<const WireRanges>(*std::move(ranges));
+    }
   }
   return nullptr;
 }

@@ -10,7 +10,7 @@
 #include "base/os/file.h"
 #include "base/os/own_folder.h"
 #include "base/os/process.h"
-#include "base/random.h"
+#include "base/os/system_random.h"
 #include "prover/circom/formats/generic/digest.h"
 #include "prover/math/parallel/threads.h"
 
@@ -19,21 +19,26 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::string_view kPrefix = "zkp-";
+
 circom::Digest checksum_of(base::ByteView bytes) {
   return math::parallel::run_on(1, [bytes] { return circom::digest_of(bytes); });
 }
 
 }  // namespace
 
-std::optional<UserCache> UserCache::open() {
+base::Result<std::optional<UserCache>> UserCache::open() {
   std::uint32_t mib = 1024;
-  if (const std::string text = base::environment_variable("ZKP_CACHE_MB"); !text.empty()) {
+  if (const std::string text = base::environment_variable("ZKP_DISK_CACHE_MIB"); !text.empty()) {
     const char* const end = std::to_address(text.end());
-    if (std::from_chars(text.data(), end, mib) != std::from_chars_result{end, {}}) mib = 0;
+    if (std::from_chars(text.data(), end, mib) != std::from_chars_result{end, {}}) {
+      return base::Error{base::ErrorCode::invalid_argument,
+                         "ZKP_DISK_CACHE_MIB: want a whole number of MiB, or 0 for no cache"};
+    }
   }
   fs::path parent = base::environment_variable("XDG_CACHE_HOME");
   if (!parent.is_absolute()) parent = fs::path(base::environment_variable("HOME")) / ".cache";
-  if (mib == 0 || !parent.is_absolute()) return std::nullopt;
+  if (mib == 0 || !parent.is_absolute()) return {std::nullopt};
   return open(parent / "zkp", std::uint64_t{mib} << 20);
 }
 
@@ -45,7 +50,7 @@ std::optional<UserCache> UserCache::open(const fs::path& folder, std::uint64_t m
 
 // Each version of zkp has its own files, so their formats can change freely.
 fs::path UserCache::path_of(const std::string& name) const {
-  return folder_ / (ZKP_VERSION "-" + name);
+  return folder_ / fmt::format("{}{}-{}", kPrefix, ZKP_VERSION, name);
 }
 
 std::optional<base::SharedBytes> UserCache::find(const std::string& name) const {
@@ -68,7 +73,7 @@ void UserCache::store(const std::string& name, std::initializer_list<base::ByteV
   if (size_bytes > max_bytes_ / 2) return;
   make_room(size_bytes);
   const fs::path unfinished =
-      folder_ / fmt::format("{:x}.unfinished", base::SystemRandom().next_u64());
+      path_of(fmt::format("{:x}.unfinished", base::SystemRandom().next_u64()));
   std::ofstream file(unfinished, std::ios::binary | std::ios::noreplace);
   if (!file) return;
   for (const base::ByteView part : parts) file << base::as_text(part);
@@ -80,12 +85,9 @@ void UserCache::store(const std::string& name, std::initializer_list<base::ByteV
   fs::remove(unfinished, ignored);
 }
 
-void UserCache::remove(const std::string& name) const {
-  std::error_code ignored;
-  fs::remove(path_of(name), ignored);
-}
+bool UserCache::is_writable() const { return base::can_write_to(folder_); }
 
-// This also removes what killed processes and other versions have left, when it is the oldest.
+// This also removes what killed processes and other versions have left, but nobody else's files.
 void UserCache::make_room(std::uint64_t size_bytes) const {
   // A small file counts as this much, which limits the number of files that each store() lists.
   constexpr std::uint64_t kMinBytes = 1 << 20;
@@ -98,10 +100,17 @@ void UserCache::make_room(std::uint64_t size_bytes) const {
   std::error_code error;
   for (fs::directory_iterator each(folder_, error), end; !error && each != end;
        each.increment(error)) {
+    const fs::path& path = each->path();
+    if (!path.filename().string().starts_with(kPrefix)) continue;
     std::error_code gone;
-    const std::uint64_t size = each->file_size(gone);
-    if (!gone)
-      entries.push_back({each->last_write_time(gone), std::max(size, kMinBytes), each->path()});
+    const Entry entry{each->last_write_time(gone),
+                      std::max<std::uint64_t>(each->file_size(gone), kMinBytes), path};
+    if (path.extension() == ".unfinished" &&
+        entry.used < fs::file_time_type::clock::now() - std::chrono::hours(1)) {
+      fs::remove(path, gone);
+    } else if (!gone) {
+      entries.push_back(entry);
+    }
   }
   std::ranges::sort(entries, std::greater(), &Entry::used);
   size_bytes = std::max(size_bytes, kMinBytes);

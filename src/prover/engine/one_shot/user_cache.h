@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <optional>
 
+#include "base/result.h"
 #include "base/shared_bytes.h"
 
 namespace zkp::prover::engine {
@@ -10,12 +11,12 @@ namespace zkp::prover::engine {
 // A folder for public data that commands have derived from circuits, and can derive again. Any
 // number of processes can use it at once. Its files have checksums, and those that were not used
 // for the longest time are removed when it is full. A failure only makes a command slower, so
-// there are no errors.
+// finding and storing have no errors.
 class UserCache {
  public:
-  // Opens zkp/ in XDG_CACHE_HOME or ~/.cache, with a limit of ZKP_CACHE_MB or 1,024 MiB. Returns
-  // nothing if that limit is not a positive number, or if the folder is not this user's alone.
-  static std::optional<UserCache> open();
+  // Opens zkp/ in XDG_CACHE_HOME or ~/.cache, with a limit of ZKP_DISK_CACHE_MIB or 1,024 MiB. Returns
+  // nothing if that limit is 0, or if the folder is not this user's alone. Fails if it is no number.
+  static base::Result<std::optional<UserCache>> open();
   static std::optional<UserCache> open(const std::filesystem::path& folder,
                                        std::uint64_t max_bytes);
 
@@ -23,7 +24,7 @@ class UserCache {
   [[nodiscard]] std::optional<base::SharedBytes> find(const std::string& name) const;
   // Stores the parts one after the other, unless they would take more than half of the folder.
   void store(const std::string& name, std::initializer_list<base::ByteView> parts) const;
-  void remove(const std::string& name) const;
+  [[nodiscard]] bool is_writable() const;
 
  private:
   UserCache(std::filesystem::path folder, std::uint64_t max_bytes)

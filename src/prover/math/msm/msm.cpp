@@ -4,6 +4,7 @@
 
 #include "base/os/large_pages.h"
 #include "base/os/pages.h"
+#include "base/scratch.h"
 #include "prover/math/msm/fill_buckets.h"
 #include "prover/math/parallel/loops.h"
 #include "prover/math/points/endomorphism.h"
@@ -87,8 +88,9 @@ class Pippenger {
             },
             with_limit<Affine>(options.digits)),
         buffers_(buffers),
-        chunk_(std::min(scalars_.terms().size(), kChunk) +
-               (scalars_.copies() - 1) * std::min(scalars_.long_term_count(), kChunk)),
+        chunk_size_(std::min(scalars_.terms().size(), kChunk) +
+                    (scalars_.copies() - 1) * std::min(scalars_.long_term_count(), kChunk)),
+        chunk_(chunk_size_ * sizeof(Affine)),
         options_(options),
         block_(std::clamp(kBlockEntries / (scalars_.long_term_count() + 1), std::size_t{1},
                           scalars_.window_count())),
@@ -98,10 +100,9 @@ class Pippenger {
                        : scalars_.windows().count * scalars_.windows().bits) {}
 
   base::Result<Point> run() {
-    // A larger chunk has large pages.
-    if (const std::size_t size_bytes = chunk_.values().size_bytes();
-        size_bytes < base::kLargeBlockBytes)
-      base::ask_for_pages_now(chunk_.values().data(), size_bytes);
+    base::ask_for_large_pages(chunk_.data(), chunk().size_bytes());
+    if (chunk().size_bytes() < base::kLargeBlockBytes)
+      base::ask_for_pages_now(chunk_.data(), chunk().size_bytes());
     for (std::size_t term = 0; term < scalars_.terms().size(); term += kChunk) {
       if (options_.stop.stop_requested()) break;
       const std::size_t count = std::min(kChunk, scalars_.terms().size() - term);
@@ -121,13 +122,17 @@ class Pippenger {
  private:
   static constexpr std::size_t kChunk = kChunkPoints<Affine>;
 
+  [[nodiscard]] std::span<Affine> chunk() const {
+    return {static_cast<Affine*>(chunk_.data()), chunk_size_};
+  }
+
   void copy_points(std::size_t first_term, std::size_t count) {
     constexpr std::size_t kCopiedAtOnce = 1024;
     const std::span<const Entry> terms = scalars_.terms().subspan(first_term, count);
     const std::size_t longs = std::max(scalars_.long_term_count(), first_term) - first_term;
     const std::size_t tripled = scalars_.eisenstein() != nullptr ? longs : 0;
     parallel::for_chunks(count, kCopiedAtOnce, [&](std::size_t begin, std::size_t end) {
-      Affine* out = &chunk_.values()[begin + 2 * std::min(begin, tripled)];
+      Affine* out = &chunk()[begin + 2 * std::min(begin, tripled)];
       for (std::size_t i = begin; i < end; ++i) {
         Affine point = points_[terms[i] & ~kNegative];
         const Affine both[] = {point, -point};  // A branch would be mispredicted.
@@ -171,7 +176,7 @@ class Pippenger {
     SortedEntries& sorted = buffers_.sorted.local();
     scalars_.sort(block * block_, windows_of_block(block), sorted);
     const std::span<Affine> buckets = buckets_of_block(block);
-    fill_buckets<Params>(buckets, sorted.start(), sorted.entries.reveal(), chunk_.values(),
+    fill_buckets<Params>(buckets, sorted.start(), sorted.entries.reveal(), chunk(),
                          fill_options(first_term == 0));
     if (first_term + kChunk < scalars_.terms().size()) return;
     if (scalars_.eisenstein() == nullptr) return sum_buckets(block, buckets);
@@ -245,7 +250,10 @@ class Pippenger {
   Bases<Params> points_;
   MsmScalars scalars_;
   MsmBuffers& buffers_;
-  base::LargeArray<Affine> chunk_;  // The points of the current chunk of terms.
+  // The points of the current chunk of terms. They are on the heap, so that the MSMs of a proof use
+  // the same pages.
+  std::size_t chunk_size_;
+  base::Scratch chunk_;
   const MsmOptions& options_;
   std::size_t block_;  // A block has this many windows.
   base::LargeArray<Affine> buckets_;

@@ -37,9 +37,10 @@ ProofSums::ProofSums(const ProvingKeyView& proving_key, const Job& proof_job,
 }
 
 base::Status ProofSums::run(math::MsmRunner::Part a, math::MsmRunner::Part b,
-                            math::MsmRunner::Part c) {
+                            math::MsmRunner::Part c, bool are_small) {
   const math::MsmRunner::Part parts[] = {std::move(a), std::move(b), std::move(c)};
-  return runner_.run_parts(parts, parts_overlap(key.domain_size(), math::parallel::thread_count()));
+  return runner_.run_parts(
+      parts, are_small || parts_overlap(key.domain_size(), math::parallel::thread_count()));
 }
 
 template <class Params>

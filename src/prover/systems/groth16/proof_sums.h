@@ -19,7 +19,9 @@ class ProofSums {
   ProofSums(const ProvingKeyView& proving_key, const Job& proof_job, math::MsmRunner& runner);
 
   // Runs the functions that add the MSMs of A, B and C, at the same time if that is faster.
-  base::Status run(math::MsmRunner::Part a, math::MsmRunner::Part b, math::MsmRunner::Part c);
+  // Parts that `are_small` always overlap, because they need little memory and keep few threads busy.
+  base::Status run(math::MsmRunner::Part a, math::MsmRunner::Part b, math::MsmRunner::Part c,
+                   bool are_small = false);
   // Gives the runner an MSM, which is `share` of the work of its phase.
   template <class Params>
   base::Status add(ProofPhase phase, math::Msm<Params> msm, double share = 1);

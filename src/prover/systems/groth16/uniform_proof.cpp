@@ -105,6 +105,11 @@ class UniformPlan::MaskedSum {
     }
     return {};
   }
+  [[nodiscard]] bool is_small() const {
+    constexpr std::size_t kMaxTerms = 1 << 12;
+    return std::ranges::all_of(
+        parts_, [](const Part<Params>& part) { return part.msm.masked_count() <= kMaxTerms; });
+  }
 
  private:
   static auto scalars_of(const Part<Params>& part, const NumberedValues& values) {
@@ -141,7 +146,8 @@ base::Status UniformPlan::begin_proof(ProofSums& sums, const circom::Witness& wi
         .add_masked_terms({wires.first, wires.wires, values->quotient(), values->products()});
   };
   ZKP_CHECK(sums.run([&] { return a.add_masked_terms(wires); },
-                     [&] { return b.add_masked_terms(wires); }, add_c));
+                     [&] { return b.add_masked_terms(wires); }, add_c,
+                     a.is_small() && b.is_small()));
 
   // The rest comes last, so that web workers have the masked terms to work on meanwhile.
   sums.start_msms();
@@ -171,6 +177,7 @@ base::Result<std::shared_ptr<const UniformPlan>> UniformPlans::begin_proof(
   ZKP_CHECK(check_values(key_, witness, Values::witness));
   ZKP_TRY(auto plan, plan_for({&prepared_, job.ranges}, job));
   if (!plan->suits(witness, job.kernels)) {
+    were_ranges_broken_ = true;
     ZKP_TRY(plan, plan_for({&unprepared_, nullptr}, job));
   }
   ZKP_CHECK(plan->begin_proof(sums, witness));
@@ -203,9 +210,7 @@ base::Result<std::shared_ptr<const UniformPlan>> UniformPlans::plan_for(Entry wa
 std::optional<NewPreparedKey> UniformPlans::latest_as_prepared_key() const {
   const std::scoped_lock lock(mutex_);
   if (entries_.empty()) return std::nullopt;
-  std::optional<NewPreparedKey> made = entries_.back().plan->as_prepared_key();
-  if (made && entries_.size() > 1) made->ranges.resize(key_.wire_count);
-  return made;
+  return entries_.back().plan->as_prepared_key();
 }
 
 std::size_t UniformPlans::memory_bytes() const {

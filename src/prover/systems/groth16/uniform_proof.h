@@ -1,5 +1,6 @@
 #pragma once
 
+#include <atomic>
 #include <mutex>
 
 #include "prover/math/msm/uniform/uniform_msm.h"
@@ -75,9 +76,9 @@ class UniformPlans {
       ProofSums& sums, const circom::Witness& witness) const;
 
   [[nodiscard]] std::size_t memory_bytes() const;
-  // Returns as_prepared_key() of the latest plan. If a witness has broken the ranges of an earlier
-  // one, the result has an unknown range for each wire.
+  // Returns as_prepared_key() of the latest plan.
   [[nodiscard]] std::optional<NewPreparedKey> latest_as_prepared_key() const;
+  [[nodiscard]] bool were_ranges_broken() const { return were_ranges_broken_; }
 
  private:
   struct Entry {
@@ -92,6 +93,7 @@ class UniformPlans {
   const PreparedKey& prepared_;
   mutable std::mutex mutex_;
   mutable std::vector<Entry> entries_;
+  mutable std::atomic<bool> were_ranges_broken_ = false;
 };
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

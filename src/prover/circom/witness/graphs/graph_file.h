@@ -16,6 +16,11 @@ class GraphFile {
   // if it exceeds the limits. REQUIRES: recognizes(file) is true.
   static base::Result<GraphFile> read(base::ByteView file, const Limits& limits = {});
 
+  // These two are for a place that only this user can write. restore() returns nothing for the
+  // graph of another field, or of another format of steps.
+  [[nodiscard]] base::Bytes store() const;
+  static std::optional<GraphFile> restore(base::ByteView stored);
+
   [[nodiscard]] const DeclaredInputs& inputs() const { return graph_.inputs; }
   [[nodiscard]] const Steps& steps() const { return graph_.steps; }
 

@@ -114,6 +114,8 @@ TEST(Graph, AssertionsGiveInputsTheirRanges) {
                      graph.operation(equal, low_byte, graph.input(2))};
   const Signal signal{.name_hash = 1, .size = 3};
   EXPECT_EQ(*to_steps(unrolled, {&signal, 1}).value().ranges, (WireRanges{{0, 1}, {}, {0, 255}}));
+  unrolled.guesses_paths = true;
+  EXPECT_FALSE(to_steps(unrolled, {&signal, 1}).value().ranges);
 }
 
 TEST(Paths, JoiningAllHalvesGivesTheParent) {

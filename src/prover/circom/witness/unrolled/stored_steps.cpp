@@ -30,7 +30,7 @@ void write_steps(const Steps& steps, base::ArrayWriter& out) {
   out.add(std::vector(steps.place_of_guess.begin(), steps.place_of_guess.end()));
 }
 
-std::shared_ptr<const Steps> read_steps(base::ArrayReader& in) {
+std::shared_ptr<Steps> read_steps(base::ArrayReader& in) {
   const auto head = in.copy<StepsHead>();
   auto steps = std::make_shared<Steps>();
   steps->inputs = in.copy<Signal>();

@@ -11,6 +11,6 @@ namespace zkp::prover::circom::witness::inline ZKP_CURVE {
 void write_steps(const Steps& steps, base::ArrayWriter& out);
 
 // Returns null unless the next arrays hold valid steps in the current version of the format.
-std::shared_ptr<const Steps> read_steps(base::ArrayReader& in);
+std::shared_ptr<Steps> read_steps(base::ArrayReader& in);
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE

@@ -560,7 +560,9 @@ base::Result<Steps> to_steps(const Unrolled& unrolled, std::span<const Signal> i
   steps.log_texts = unrolled.log_texts;
   steps.place_of_guess = unrolled.place_of_guess;
   steps.guesses_paths = unrolled.guesses_paths;
-  steps.ranges = std::make_shared<const WireRanges>(ranges_of_wires(unrolled));
+  // The ranges of a guessed path would not hold for all valid witnesses.
+  if (!unrolled.guesses_paths)
+    steps.ranges = std::make_shared<const WireRanges>(ranges_of_wires(unrolled));
   return steps;
 }
 

@@ -183,7 +183,8 @@ class Unroller {
         graph_.nodes().size() + unrolled_.log_texts.size() > limits_.nodes ||
         paths_.is_exhausted() || integers_.count() + memory_.version_count() > kMaxVersions ||
         memory_.bytes().size() > kMaxMemoryBytes) {
-      return Error{ErrorCode::too_large, "it does too much to be unrolled"};
+      return Error{ErrorCode::too_large,
+                   "it reaches the limit of steps or of memory" + place_in_source()};
     }
     return {};
   }

@@ -57,6 +57,7 @@ class UniformMsm {
                         const Job& job) const;
 
   [[nodiscard]] const Constants& constants() const { return constants_; }
+  [[nodiscard]] std::size_t masked_count() const { return masked_.size(); }
   [[nodiscard]] std::size_t memory_bytes() const {
     return (masked_.size() + short_.size()) * sizeof(std::uint32_t) +
            minimums_.size() * sizeof(std::int16_t);

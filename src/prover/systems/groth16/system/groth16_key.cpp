@@ -204,11 +204,6 @@ CacheState Groth16Key::cache_state() const {
   return cache_state_;
 }
 
-bool Groth16Key::has_ranges() const {
-  const auto cache = cached();
-  return cache && !cache->prepared.ranges.empty();
-}
-
 bool Groth16Key::write_plan(base::ArrayWriter& out) const {
   const auto cache = cached();
   auto plan = (cache ? cache->uniform : uniform_).latest_as_prepared_key();

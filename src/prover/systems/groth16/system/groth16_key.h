@@ -29,7 +29,7 @@ class Groth16Key final : public StepwiseKey {
                                base::ArrayWriter& out) const override;
   base::Status use_cache(base::ArrayReader part, base::SharedBytes cache) const override;
   [[nodiscard]] CacheState cache_state() const override;
-  [[nodiscard]] bool has_ranges() const override;
+  [[nodiscard]] bool were_ranges_broken() const override { return uniform_.were_ranges_broken(); }
   bool write_plan(base::ArrayWriter& out) const override;
   base::Result<WireRanges> ranges_of_constraints(base::ByteView r1cs,
                                                  const Job& job) const override;
