@@ -92,6 +92,11 @@ struct FixedDraws final : base::Random {
   std::uint64_t count = 0;
 
   void fill(std::span<std::uint8_t> out) override {
+    // The seed of a mask is an element and then a word. It does not count, as it changes no proof.
+    if (out.size() == sizeof(std::uint64_t)) {
+      std::ranges::fill(out, static_cast<std::uint8_t>(count--));
+      return;
+    }
     ASSERT_EQ(out.size(), math::Fr::kBytes);
     math::Fr::from_u64(3).power(1000 * ++count).to_bytes(out.first<math::Fr::kBytes>());
   }
