@@ -25,7 +25,7 @@ bool can_write_to([[maybe_unused]] const std::filesystem::path& own_folder) {
 #if defined(_WIN32) || defined(__wasm__)
   return false;
 #else
-  return ::access(own_folder.c_str(), W_OK) == 0;
+  return ::access(own_folder.c_str(), W_OK) == 0;  // Flawfinder: ignore (this guards nothing)
 #endif
 }
 

@@ -22,8 +22,8 @@ Range small_range(Wide min, Wide max) {
 Range range_of_product(const Range& x, const Range& y) {
   const Wide of_mins = Wide{x.min} * y.min, of_maxes = Wide{x.max} * y.max;
   if (x.min >= 0 && y.min >= 0) return small_range(of_mins, of_maxes);
-  const auto [min, max] =
-      std::minmax({of_mins, of_maxes, Wide{x.min} * y.max, Wide{x.max} * y.min});
+  const Wide of_min_max = Wide{x.min} * y.max, of_max_min = Wide{x.max} * y.min;
+  const auto [min, max] = std::minmax({of_mins, of_maxes, of_min_max, of_max_min});
   return small_range(min, max);
 }
 

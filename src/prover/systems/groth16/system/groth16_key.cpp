@@ -207,8 +207,9 @@ CacheState Groth16Key::cache_state() const {
 bool Groth16Key::write_plan(base::ArrayWriter& out) const {
   const auto cache = cached();
   auto plan = (cache ? cache->uniform : uniform_).latest_as_prepared_key();
-  if (plan) write_prepared_key(*std::move(plan), out);
-  return plan.has_value();
+  if (!plan) return false;
+  write_prepared_key(*std::move(plan), out);
+  return true;
 }
 
 base::Result<WireRanges> Groth16Key::ranges_of_constraints(base::ByteView r1cs,
