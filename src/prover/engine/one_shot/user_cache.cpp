@@ -32,8 +32,10 @@ base::Result<std::optional<UserCache>> UserCache::open() {
   if (const std::string text = base::environment_variable("ZKP_DISK_CACHE_MIB"); !text.empty()) {
     const char* const end = std::to_address(text.end());
     if (std::from_chars(text.data(), end, mib) != std::from_chars_result{end, {}}) {
-      return base::Error{base::ErrorCode::invalid_argument,
-                         "ZKP_DISK_CACHE_MIB: want a whole number of MiB, or 0 for no cache"};
+      base::Error error{base::ErrorCode::invalid_argument,
+                        "ZKP_DISK_CACHE_MIB: want a whole number of MiB, or 0 for no cache"};
+      error.names_file = true;  // No file is at fault.
+      return error;
     }
   }
   fs::path parent = base::environment_variable("XDG_CACHE_HOME");
