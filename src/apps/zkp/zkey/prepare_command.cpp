@@ -156,13 +156,13 @@ base::Status prepare_key(PrepareArguments arguments, const cli::Environment& env
   }
   if (program && program->mode() != engine::WitnessProgram::Mode::graph &&
       (program->mode() != engine::WitnessProgram::Mode::unrolled || !program->inputs_are_wires())) {
-    cli::say_warning(
-        "zkp: ",
-        fmt::format(
-            "{} is not in the cache: {}", arguments.wasm,
-            program->inputs_are_wires()
-                ? "it cannot be unrolled, at least within the memory limit"
-                : "not all of its inputs are in the witness, which a cache must not choose"));
+    // For a uniform cache, an earlier warning has said why the program cannot be unrolled.
+    const char* reason = plan_work(arguments.timing).is_uniform
+                             ? "it cannot be unrolled"
+                             : "it cannot be unrolled, at least within the memory limit";
+    if (!program->inputs_are_wires())
+      reason = "not all of its inputs are in the witness, which a cache must not choose";
+    cli::say_warning("zkp: ", fmt::format("{} is not in the cache: {}", arguments.wasm, reason));
   }
   return {};
 }

@@ -40,7 +40,7 @@ std::shared_ptr<Steps> read_steps(base::ArrayReader& in) {
   steps->steps.reserve(stored.size());
   base::ask_for_large_pages(steps->steps.data(), stored.size_bytes());
   steps->steps.assign(stored.begin(), stored.end());
-  // The format of release 5 ends with the steps, or with the next array.
+  // A stored cache of a key may end after the steps, or after the next array.
   if (!in.is_complete()) {
     const auto guesses = in.view<std::uint8_t>();
     if (guesses.size() != 1) return nullptr;
