@@ -11,6 +11,7 @@
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/test_files.h"
 #include "prover/circom/formats/wtns.h"
+#include "prover/math/msm/uniform/uniform_msm.h"
 #include "prover/systems/fflonk/fflonk.h"
 #include "prover/systems/groth16/test_powers.h"
 #include "prover/systems/plonk/plonk.h"
@@ -92,9 +93,8 @@ struct FixedDraws final : base::Random {
   std::uint64_t count = 0;
 
   void fill(std::span<std::uint8_t> out) override {
-    // The seed of a mask is an element and then a word. It does not count, as it changes no proof.
-    if (out.size() == sizeof(std::uint64_t)) {
-      std::ranges::fill(out, static_cast<std::uint8_t>(count--));
+    if (out.size() == math::kMaskSeedBytes) {  // A mask changes no proof.
+      std::ranges::fill(out, static_cast<std::uint8_t>(count));
       return;
     }
     ASSERT_EQ(out.size(), math::Fr::kBytes);

@@ -9,6 +9,7 @@
 #include "prover/math/msm/uniform/masks.h"
 #include "prover/math/parallel/loops.h"
 #include "prover/math/points/complete_point.h"
+#include "prover/math/random/chacha.h"
 
 namespace zkp::prover::math::inline ZKP_CURVE {
 namespace {
@@ -60,8 +61,12 @@ base::SecretVector<std::uint16_t> offsets_in_ranges(std::span<const std::uint32_
 
 base::Secret<MaskSeed> draw_mask_seed(base::Random& random) {
   base::Secret<MaskSeed> seed;
-  base::call_and_wipe_stack(
-      [&] { seed.reveal_mutable() = {Fr::random(random), random.next_u64()}; });
+  base::call_and_wipe_stack([&] {
+    std::array<std::uint8_t, kMaskSeedBytes> bytes;
+    random.fill(bytes);
+    seed.reveal_mutable() = {ChaCha(bytes).draw_scalar(),
+                             base::load_le<std::uint64_t>(&bytes[ChaCha::kSeedBytes])};
+  });
   return seed;
 }
 

@@ -18,6 +18,8 @@ struct MaskSeed {
   Fr factor;
   std::uint64_t start = 0;
 };
+// A seed takes one draw of this size, by which tests tell it from a blinding factor.
+inline constexpr std::size_t kMaskSeedBytes = 40;
 base::Secret<MaskSeed> draw_mask_seed(base::Random& random);
 
 // Returns whether each value is in its range, in a time that does not depend on the values.
