@@ -179,7 +179,7 @@ def product(proof, times, result_bound):
     proof.require_reduction(proof.run(a, b), proof.product_below(a, b, times * proof.p**2), result_bound)
 
 
-# fq2_lanes.h and avx512ifma/pairing.cpp
+# fq2_lanes.h and avx512ifma/lane_fq2.h
 
 
 def fq2_product(proof, times, factor_bound, c0_bound, c1_bound):

@@ -17,7 +17,7 @@
 #include "prover/math/kernels/lanes/signed_slopes.h"
 #endif
 #if defined(__AVX512IFMA__)
-#include "prover/math/kernels/avx512ifma/pairing.cpp"
+#include "prover/math/kernels/avx512ifma/lane_fq2.h"
 #endif
 
 namespace zkp::prover::math::kernels {

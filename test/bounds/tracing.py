@@ -60,7 +60,7 @@ def trace(curve: str, backend: str, folder: Path, fault: tuple[str, str, str] | 
     """`folder` gets the changed headers and the program. `fault` is a file, a text in it, and its replacement."""
     copies = folder / "prover/math/kernels"
     kernels = SOURCE / "prover/math/kernels"
-    for file in [*kernels.rglob("*.h"), kernels / "avx512ifma/pairing.cpp"]:
+    for file in kernels.rglob("*.h"):
         text = file.read_text()
         if fault and file.match(fault[0]):
             assert fault[1] in text, f"{file.name} no longer has {fault[1]}"

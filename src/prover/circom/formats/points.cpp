@@ -38,12 +38,6 @@ const char* find_error(const Point& point, PointChecks checks) {
   return nullptr;
 }
 
-const math::Kernels& kernels_for_checks() {
-  // The object is never destroyed, because other threads may outlive main().
-  static const auto& chosen = *new auto(math::choose_kernels());
-  return chosen.ok() ? **chosen : math::portable_kernels();
-}
-
 // Checks that the coordinates are reduced, and unless `checks` is `none`, the curve's equation.
 template <class Point>
 base::Status check_each(const Container& file, base::UnalignedSpan<Point> points,
@@ -52,7 +46,7 @@ base::Status check_each(const Container& file, base::UnalignedSpan<Point> points
   std::atomic<std::size_t> first_wrong = points.size();
   const auto check_range = [&](std::size_t begin, std::size_t end) {
     if (checks == PointChecks::curve &&
-        math::are_surely_on_curve(points.subspan(begin, end - begin), kernels_for_checks()))
+        math::are_surely_on_curve(points.subspan(begin, end - begin), math::default_kernels()))
       return;
     for (std::size_t i = begin; i != end; ++i) {
       if (find_error(points[i], checks) == nullptr) continue;
@@ -101,7 +95,7 @@ base::Result<Point> take_point(const Container& file, base::ByteView& bytes, Poi
 template <class Point>
 std::optional<std::size_t> find_outside_subgroup(std::span<const Point> points) {
   base::SystemRandom random;
-  return math::find_outside_subgroup(points, random, kernels_for_checks());
+  return math::find_outside_subgroup(points, random, math::default_kernels());
 }
 
 template <class Point>

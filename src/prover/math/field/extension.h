@@ -1,5 +1,7 @@
 #pragma once
 
+#include <cstddef>
+
 #include "prover/math/curves/family.h"
 
 // The tower of extension fields for the pairing, as templates over an implementation of Fq2:
@@ -78,6 +80,24 @@ template <class Fq2>
 Fq12Of<Fq2> squared(const Fq12Of<Fq2>& a) {
   const Fq6Of<Fq2> product = a.c0 * a.c1;
   return {(a.c0 + a.c1) * (a.c0 + times_v(a.c1)) - product - times_v(product), product + product};
+}
+
+// Raises `base` to the power with these binary digits, lowest first. Each is 0, or odd from -7 to 7.
+// REQUIRES: the last digit is 1. `base` is in the cyclotomic subgroup, where conjugation inverts.
+template <class Fq12>
+Fq12 power_by_digits(const Fq12& base, const signed char* digits, std::size_t digit_count) {
+  const Fq12 square = cyclotomic_squared(base);
+  Fq12 odd_powers[4] = {base};
+  int known = 1;
+  Fq12 result = base;
+  for (std::size_t i = digit_count - 1; i-- > 0;) {
+    result = cyclotomic_squared(result);
+    if (digits[i] == 0) continue;
+    const int index = (digits[i] < 0 ? -digits[i] : digits[i]) / 2;
+    for (; known <= index; ++known) odd_powers[known] = odd_powers[known - 1] * square;
+    result = result * (digits[i] < 0 ? conjugate(odd_powers[index]) : odd_powers[index]);
+  }
+  return result;
 }
 
 // A line function of the Miller loop: constant + slope * w + offset * w^3 for a twist of type D,

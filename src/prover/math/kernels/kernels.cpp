@@ -172,7 +172,16 @@ const Kernels& portable_kernels() { return kCandidates[0].kernels; }
 
 base::Result<const Kernels*> choose_kernels() {
   const std::string name = base::environment_variable("ZKP_KERNELS");
-  return choose_kernels(detect_cpu(), name);
+  static const CpuFeatures kCpu = detect_cpu();
+  return choose_kernels(kCpu, name);
+}
+
+const Kernels& default_kernels() {
+  static const Kernels& kernels = []() -> const Kernels& {
+    const auto chosen = choose_kernels();
+    return chosen.ok() ? **chosen : portable_kernels();
+  }();
+  return kernels;
 }
 
 }  // namespace zkp::prover::math

@@ -48,6 +48,8 @@ CpuFeatures detect_cpu();
 base::Result<const Kernels*> choose_kernels(const CpuFeatures& cpu, std::string_view override_name);
 // Chooses for this CPU, with the environment variable ZKP_KERNELS as the override.
 base::Result<const Kernels*> choose_kernels();
+// Returns that choice, for work that has no job. If ZKP_KERNELS is wrong, it is the portable one.
+const Kernels& default_kernels();
 
 // all_kernels() lists all backends for tests, slowest first.
 struct KernelsChoice {

@@ -2,7 +2,8 @@
 
 #include "prover/math/kernels/addition_kernels.h"
 
-// These kernels run Miller loops and scalar multiplications in G1, one in each lane of a vector.
+// These kernels run Miller loops and scalar multiplications in G1, one in each lane of a vector. For
+// a single pairing, they compute in Fq12 with one coefficient in each lane.
 // This header defines no inline functions, so that files for specific CPUs can include it.
 namespace zkp::prover::math::kernels::inline ZKP_CURVE {
 
@@ -19,6 +20,11 @@ struct LanePair {
 // An element of Fq12, in the order of its coefficients in memory.
 struct Fq12Words {
   std::uint64_t coefficient[6][kFq2Words];
+};
+
+// The value of a line function, like LineOf in field/extension.h.
+struct LineWords {
+  std::uint64_t constant[2][kFqWords], slope[2][kFqWords], offset[2][kFqWords];
 };
 
 // The kernel sets the Jacobian point (x, y, z) to (first + second * lambda) * point, where lambda
@@ -38,6 +44,12 @@ struct PairingKernel {
                       Fq12Words* values);
   // Runs eight scalar multiplications. `beta` is the cube root of 1 from points/endomorphism.h.
   void (*multiply)(const std::uint64_t* beta, LaneMultiplication* multiplications);
+  // Sets `value` to that of one Miller loop, up to a factor in Fq. Each step of the loop multiplies
+  // by the next `per_step` lines.
+  void (*multiply_lines)(const signed char* digits, std::size_t digit_count, const LineWords* lines,
+                         std::size_t per_step, Fq12Words* value);
+  // Replaces the value by its power_by_digits(), which is in field/extension.h.
+  void (*cyclotomic_power)(const signed char* digits, std::size_t digit_count, Fq12Words* value);
 };
 
 extern const PairingKernel kAvx512IfmaPairing;

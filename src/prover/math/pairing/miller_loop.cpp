@@ -28,11 +28,7 @@ constexpr auto kLoopDigits = [] {
   if constexpr (kIsBn) {
     return non_adjacent_form<66>(Wide{6} * curve_constants::kParameter + 2);
   } else {
-    std::array<signed char, 64> bits{};
-    for (std::size_t i = 0; i < bits.size(); ++i) {
-      bits[i] = static_cast<signed char>(curve_constants::kParameter >> i & 1);
-    }
-    return bits;
+    return binary_digits(curve_constants::kParameter);
   }
 }();
 static_assert(kLoopDigits.back() == 1);
@@ -88,7 +84,7 @@ struct G2Runner {
   }
 };
 
-// Stands in for the loop's value when Recording only collects the line functions of a point.
+// Stands in for the loop's value when the line functions are only collected.
 struct NoValue {
   static NoValue one() { return {}; }
   friend NoValue squared(NoValue value) { return value; }
@@ -137,16 +133,36 @@ std::vector<PrecomputedRunner> runners_of(std::span<const PrecomputedPair> pairs
 struct LineProducts {
   std::vector<FreshRunner> fresh;
   std::vector<PrecomputedRunner> precomputed;
+  std::vector<Line> lines = {};  // With NoValue, the lines are collected for a kernel to multiply.
 
-  void double_all(Fq12& value) {
-    for (auto& pair : fresh) value = value * pair.at_g1(pair.runner.double_step());
-    for (auto& pair : precomputed) value = value * pair.next_line();
+  void double_all(auto& value) {
+    for (auto& pair : fresh) multiply(value, pair.at_g1(pair.runner.double_step()));
+    for (auto& pair : precomputed) multiply(value, pair.next_line());
   }
-  void add_all(Fq12& value, Addend addend) {
-    for (auto& pair : fresh) value = value * pair.at_g1(pair.runner.add_step(addend));
-    for (auto& pair : precomputed) value = value * pair.next_line();
+  void add_all(auto& value, Addend addend) {
+    for (auto& pair : fresh) multiply(value, pair.at_g1(pair.runner.add_step(addend)));
+    for (auto& pair : precomputed) multiply(value, pair.next_line());
+  }
+
+  static void multiply(Fq12& value, const auto& line) { value = value * line; }
+  void multiply(NoValue /*value*/, const Line& line) { lines.push_back(line); }
+  void multiply(NoValue /*value*/, const MonicLine& line) {
+    lines.push_back({Fq2::one(), line.slope, line.offset});
   }
 };
+
+Fq12 value_of(LineProducts& steps, const kernels::PairingKernel* kernel) {
+  if (kernel == nullptr) return run<Fq12>(steps);
+  const std::size_t per_step = steps.fresh.size() + steps.precomputed.size();
+  steps.lines.reserve(kLineCount * per_step);
+  run<NoValue>(steps);
+  static_assert(sizeof(Line) == sizeof(kernels::LineWords));
+  Fq12Words value;
+  kernel->multiply_lines(kLoopDigits.data(), kLoopDigits.size(),
+                         reinterpret_cast<const kernels::LineWords*>(steps.lines.data()), per_step,
+                         &value);
+  return std::bit_cast<Fq12>(value);
+}
 
 LanePair lane_pair(const PointPair& pair) {
   LanePair result{};
@@ -196,13 +212,13 @@ PrecomputedG2 precompute(const G2Affine& point) {
 }
 
 MillerLoop miller_loop(std::span<const PointPair> pairs,
-                       std::span<const PrecomputedPair> precomputed) {
+                       std::span<const PrecomputedPair> precomputed, const Kernels& kernels) {
   LineProducts steps{{}, runners_of(precomputed)};
   for (const PointPair& pair : pairs) {
     if (pair.g1.is_infinity() || pair.g2.is_infinity()) continue;
     steps.fresh.push_back({pair.g1, G2Runner(pair.g2)});
   }
-  const Fq12 value = with_sign(run<Fq12>(steps));
+  const Fq12 value = with_sign(value_of(steps, tables_of(kernels).pairing));
   return {value, std::ranges::all_of(steps.fresh, [](const FreshRunner& pair) {
             return is_in_subgroup(pair.runner.multiple, pair.runner.addends);
           })};
@@ -210,7 +226,7 @@ MillerLoop miller_loop(std::span<const PointPair> pairs,
 
 MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const Kernels& kernels) {
   const kernels::PairingKernel* const kernel = tables_of(kernels).pairing;
-  if (kernel == nullptr) return miller_loop(pairs);
+  if (kernel == nullptr) return miller_loop(pairs, {}, kernels);
   MillerLoop loop{Fq12::one(), true};
   std::vector<LanePair> all = lane_pairs(pairs);
   const auto three_b_words =

@@ -39,7 +39,8 @@ struct MillerLoop {
 // contains infinity contributes 1. It also finds out whether each g2 of `pairs` is in G2.
 // REQUIRES: all points are on their curves.
 MillerLoop miller_loop(std::span<const PointPair> pairs,
-                       std::span<const PrecomputedPair> precomputed = {});
+                       std::span<const PrecomputedPair> precomputed = {},
+                       const Kernels& kernels = default_kernels());
 
 // Works like miller_loop(), but is faster for many pairs if the backend has a PairingKernel.
 MillerLoop miller_loop_of_many(std::span<const PointPair> pairs, const Kernels& kernels);

@@ -11,6 +11,8 @@
 #include "prover/math/kernels/miller_steps.h"
 #include "prover/math/kernels/tables.h"
 #include "prover/math/kernels/testing_limbs.h"
+#include "prover/math/pairing/final_exponentiation.h"
+#include "prover/math/pairing/miller_loop.h"
 #include "prover/math/points/point.h"
 
 namespace zkp::prover::math {
@@ -102,6 +104,61 @@ TEST_P(EveryPairingKernel, EachLaneMatchesASingleLoop) {
       RC_ASSERT(fq2_of(pairs[i].z) == ends[i].z);
     }
   }));
+}
+
+Fq12 any_fq12() { return {{any_fq2(), any_fq2(), any_fq2()}, {any_fq2(), any_fq2(), any_fq2()}}; }
+
+TEST_P(EveryPairingKernel, LinesGiveTheLoopsValueUpToAPowerOfTwo) {
+  struct Lines {
+    std::vector<Line> all;
+    void double_all(Fq12& value) {
+      for (int i = 0; i < 2; ++i) {
+        value = value * all.emplace_back(Line{any_fq2(), any_fq2(), any_fq2()});
+      }
+    }
+    void add_all(Fq12& value, Addend /*addend*/) { double_all(value); }
+  };
+  const auto value_of = [this](const std::vector<Line>& lines) {
+    Fq12Words value;
+    kernel->multiply_lines(kDigits.data(), kDigits.size(),
+                           reinterpret_cast<const kernels::LineWords*>(lines.data()), 2, &value);
+    return std::bit_cast<Fq12>(value);
+  };
+  EXPECT_TRUE(rc::check([&](const std::array<std::uint8_t, 4>& /*more cases*/) {
+    Lines lines;
+    const auto want = kernels::run_miller_loop<Fq12>(kDigits.data(), kDigits.size(), lines);
+    const bool is_d = curve_constants::kTwist == curves::Twist::d_type;
+    const Line one = is_d ? Line{Fq2::one(), {}, {}} : Line{{}, {}, Fq2::one()};
+    const Fq12 factor = value_of(std::vector(lines.all.size(), one));
+    RC_ASSERT(!factor.c0.c0.c0.is_zero());
+    RC_ASSERT(factor == (Fq12{{{factor.c0.c0.c0, {}}, {}, {}}, {}}));
+    RC_ASSERT(value_of(lines.all) == want * factor);
+  }));
+}
+
+// Outside of the cyclotomic subgroup, the formulas give no power, but still the same result.
+TEST_P(EveryPairingKernel, CyclotomicPowerMatchesThePortableOne) {
+  static constexpr std::array<signed char, 9> kExponent = {-7, 0, 3, -1, 5, 0, 7, -3, 1};
+  EXPECT_TRUE(rc::check([](const std::array<std::uint8_t, 4>& /*more cases*/) {
+    const Fq12 base = any_fq12();
+    RC_ASSERT(cyclotomic_power(base, kExponent, *GetParam().kernels) ==
+              cyclotomic_power(base, kExponent, portable_kernels()));
+  }));
+}
+
+TEST_P(EveryPairingKernel, WholePairingMatchesThePortableOne) {
+  const G1 p = G1::from_affine(g1_generator()) * Fr::from_u64(5);
+  const G2Affine q = (G2::from_affine(g2_generator()) * Fr::from_u64(7)).to_affine();
+  const PrecomputedG2 lines = precompute(q), no_lines = precompute(G2Affine::infinity());
+  const PointPair pairs[] = {{p.to_affine(), q}, {G1Affine::infinity(), q}};
+  const PrecomputedPair precomputed[] = {
+      {p.doubled(), &lines}, {G1::infinity(), &lines}, {p, &no_lines}};
+  const auto pairing = [&](const Kernels& kernels) {
+    return final_exponentiation(miller_loop(pairs, precomputed, kernels).value, kernels);
+  };
+  const Fq12 want = pairing(portable_kernels());
+  EXPECT_FALSE(want.is_one());
+  EXPECT_TRUE(pairing(*GetParam().kernels) == want);
 }
 
 }  // namespace

@@ -23,4 +23,11 @@ constexpr std::array<signed char, Size> non_adjacent_form(Wide value) {
   return digits;
 }
 
+// Returns the bits of `value`, least significant first.
+constexpr std::array<signed char, 64> binary_digits(std::uint64_t value) {
+  std::array<signed char, 64> bits{};
+  for (std::size_t i = 0; i < bits.size(); ++i) bits[i] = static_cast<signed char>(value >> i & 1);
+  return bits;
+}
+
 }  // namespace zkp::prover::math
