@@ -133,6 +133,7 @@ base::Status run_dev(const DevOptions& options, const cli::Environment& environm
        .witness_limits = {.time = std::chrono::seconds(options.witness.time_s),
                           .memory_bytes = options.witness.memory_bytes(cli::usable_memory_bytes(),
                                                                        options.slots)},
+       .max_unrolling_bytes = options.witness.unrolling_bytes(cli::usable_memory_bytes()),
        .memory_bytes = cli::usable_memory_bytes()});
 
   ZKP_TRY(const auto store, cluster::store::open_sqlite_store(folder));

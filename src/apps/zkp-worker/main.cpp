@@ -184,6 +184,7 @@ base::Status run(const WorkerSettings& settings, const Storage& storage,
        .witness_limits = {.time = std::chrono::seconds(settings.witness.time_s),
                           .memory_bytes = settings.witness.memory_bytes(settings.memory_mib << 20,
                                                                         settings.slots)},
+       .max_unrolling_bytes = settings.witness.unrolling_bytes(settings.memory_mib << 20),
        .memory_bytes = settings.memory_mib << 20});
   ZKP_TRY(const auto worker,
           cluster::worker::Worker::start(

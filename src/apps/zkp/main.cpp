@@ -55,18 +55,11 @@ int become_network_program(char** argv) {
 }
 
 // Declaring all commands would take a twentieth of the time of a small proof.
-void add_only_proof_commands(CLI::App& app, cli::Chosen& chosen) {
-  add_proof_system_commands(app, chosen);
+template <void (*AddGroups)(CLI::App&, cli::Chosen&)>
+void add_only(CLI::App& app, cli::Chosen& chosen) {
+  AddGroups(app, chosen);
   for (CLI::App* group : app.get_subcommands([](CLI::App*) { return true; }))
     cli::add_report_option(*group);
-}
-
-bool makes_proof(int argc, char** argv) {
-  const auto is_one_of = [](std::string_view word, std::initializer_list<std::string_view> words) {
-    return std::ranges::count(words, word) > 0;
-  };
-  return argc > 2 && is_one_of(argv[1], {"groth16", "plonk", "fflonk"}) &&
-         is_one_of(argv[2], {"prove", "fullprove"});
 }
 
 void add_commands(CLI::App& app, cli::Chosen& chosen) {
@@ -119,6 +112,16 @@ void add_commands(CLI::App& app, cli::Chosen& chosen) {
       "`zkp proof submit test --public 1 --wait`.");
 }
 
+auto commands_for(int argc, char** argv) -> void (*)(CLI::App&, cli::Chosen&) {
+  if (argc <= 2) return add_commands;
+  const std::string_view group = argv[1], command = argv[2];
+  if (group == "wtns" && command == "calculate") return add_only<add_wtns_commands>;
+  const bool is_system = group == "groth16" || group == "plonk" || group == "fflonk";
+  if (is_system && (command == "prove" || command == "fullprove"))
+    return add_only<add_proof_system_commands>;
+  return add_commands;
+}
+
 }  // namespace
 }  // namespace zkp::apps
 
@@ -128,8 +131,7 @@ int main(int argc, char** argv) {
   zkp::base::forbid_core_dumps_by_default();
   constexpr int kKeptBytes = 32 << 20;
   zkp::cli::return_freed_memory(kKeptBytes);
-  const auto declare = zkp::apps::makes_proof(argc, argv) ? zkp::apps::add_only_proof_commands
-                                                          : zkp::apps::add_commands;
+  const auto declare = zkp::apps::commands_for(argc, argv);
 #if defined(ZKP_HAS_CLUSTER)
   return zkp::cli::run_command(argc, argv, declare, zkp::apps::names_in_network);
 #else

@@ -6,6 +6,7 @@
 #include <mutex>
 #include <thread>
 
+#include "base/os/resources.h"
 #include "prover/circom/witness/unrolled/stored_steps.h"
 #include "prover/math/parallel/threads.h"
 
@@ -65,7 +66,9 @@ struct CircomProgram::State {
         options(std::move(new_options)) {}
 
   [[nodiscard]] std::uint64_t unrolling_bytes() const {
-    return std::min(options.max_unrolling_bytes, options.limits.memory_bytes);
+    if (options.max_unrolling_bytes) return *options.max_unrolling_bytes;
+    const bool is_lowered = options.limits.memory_bytes < circom::Limits{}.memory_bytes;
+    return is_lowered ? options.limits.memory_bytes : base::usable_resources().memory_bytes / 2;
   }
 
   const Curve& curve;
@@ -254,8 +257,8 @@ void CircomProgram::unroll_later(const circom::Inputs& inputs) const {
        signals = circom::witness::signals_of(inputs)](const std::stop_token& stop) {
         const auto state = waiting.lock();
         if (!state) return;  // Nobody needs the program any more.
-        const base::Status unrolled = state->code.unroll(
-            signals, UnrollLimits::for_memory(state->options.max_unrolling_bytes, stop));
+        const base::Status unrolled =
+            state->code.unroll(signals, UnrollLimits::for_memory(state->unrolling_bytes(), stop));
         if (!unrolled.ok() && state->options.on_not_unrolled) {
           state->options.on_not_unrolled(unrolled.error());
         }

@@ -87,37 +87,44 @@ Result<statement::JsonProof> full_prove(const systems::LoadedKey& key,
                                         const Job& job) {
   // The sizes are compared first, because a wrong program may allocate a huge witness.
   ZKP_CHECK(check_one_circuit(key, program));
-  return full_prove([&] { return Result<const systems::LoadedKey*>(&key); }, program, inputs, job);
+  const auto lend_program = [&]() -> Result<std::shared_ptr<const WitnessProgram>> {
+    return std::shared_ptr<const WitnessProgram>(&program, [](const WitnessProgram*) {});
+  };
+  return full_prove([&] { return Result<const systems::LoadedKey*>(&key); }, lend_program, inputs,
+                    job);
 }
 
-Result<statement::JsonProof> full_prove(const AwaitKey& await_key, const WitnessProgram& program,
+Result<statement::JsonProof> full_prove(const AwaitKey& await_key, const GetProgram& get_program,
                                         const circom::Inputs& inputs, const Job& job) {
-  ZKP_TRY(const circom::Witness witness, calculate(program, inputs, job, {.is_verified = true}));
-  const bool may_be_of_steps = program.mode() == WitnessProgram::Mode::unrolled;
+  ZKP_TRY(auto program, get_program());
+  ZKP_TRY(const circom::Witness witness, calculate(*program, inputs, job, {.is_verified = true}));
+  const WitnessProgram::Mode mode = program->mode();
   ZKP_TRY(const systems::LoadedKey* key, await_key());
-  ZKP_CHECK(check_one_circuit(*key, program));
+  ZKP_CHECK(check_one_circuit(*key, *program));
   Job with_ranges = job;
-  if (auto ranges = program.ranges()) with_ranges.ranges = std::move(ranges);
+  if (auto ranges = program->ranges()) with_ranges.ranges = std::move(ranges);
+  program.reset();
   auto proof = prove(*key, witness, with_ranges);
   if (proof.ok() || proof.error().reason != base::Reason::unsatisfied) return proof;
-  if (program.mode() == WitnessProgram::Mode::graph) {
+  if (mode == WitnessProgram::Mode::graph) {
     return Error{ErrorCode::failed_precondition,
                  "the inputs do not satisfy the circuit, or the graph is of another circuit than "
                  "the key. A witness graph checks no assertions: the circuit's .wasm would name "
                  "the one that fails",
                  base::Reason::unsatisfied, base::Subject::inputs};
   }
-  if (!may_be_of_steps) return proof;
+  if (mode != WitnessProgram::Mode::unrolled) return proof;
   // Only the interpreter can show that the steps are wrong. The key may be at fault instead, and
   // callers with other keys share the program.
+  ZKP_TRY(program, get_program());
   const auto interpreted =
-      program.interpret(inputs, {.limits = {.time = job.witness_time}, .stop = job.stop});
+      program->interpret(inputs, {.limits = {.time = job.witness_time}, .stop = job.stop});
   if (!interpreted.ok()) {
-    if (interpreted.error().reason == base::Reason::unsatisfied) program.refute();
+    if (interpreted.error().reason == base::Reason::unsatisfied) program->refute();
     return interpreted.error();
   }
   if (std::ranges::equal(interpreted->reveal(), witness.reveal())) return proof;
-  program.refute();
+  program->refute();
   return prove(*key, *interpreted, job.unwatched());
 }
 

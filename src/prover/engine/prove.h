@@ -42,10 +42,12 @@ base::Result<statement::JsonProof> prove(const systems::LoadedKey& key,
 base::Result<statement::JsonProof> full_prove(const systems::LoadedKey& key,
                                               const WitnessProgram& program,
                                               const circom::Inputs& inputs, const Job& job);
-// Does the same with a key that is still loading. It calls `await_key` once it has the witness.
+// Does the same for a process that makes only this proof. It calls `await_key` once it has the
+// witness, and then drops the program. If the key refuses the witness, it asks for the program again.
 using AwaitKey = std::function<base::Result<const systems::LoadedKey*>()>;
+using GetProgram = std::function<base::Result<std::shared_ptr<const WitnessProgram>>()>;
 base::Result<statement::JsonProof> full_prove(const AwaitKey& await_key,
-                                              const WitnessProgram& program,
+                                              const GetProgram& get_program,
                                               const circom::Inputs& inputs, const Job& job);
 
 // Commands and libraries name only the files that their caller gave. This makes an error of

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 
 #include "base/arrays.h"
 #include "base/os/background_thread.h"
@@ -27,8 +28,9 @@ class WitnessProgram {
     unsigned unroll_after = 1;
     // An optional callback, which that thread calls if the program cannot be unrolled.
     std::function<void(const base::Error& reason)> on_not_unrolled = {};
-    // The memory that the thread may use for unrolling.
-    std::uint64_t max_unrolling_bytes = UINT64_MAX;
+    // The memory for unrolling. By default, it is that of `limits` if the caller has lowered it, and
+    // otherwise half of the memory that the process may use.
+    std::optional<std::uint64_t> max_unrolling_bytes = {};
     // If the file is a graph, this may be its export_own_steps(), so that it need not be compiled.
     base::ByteView steps_of_graph = {};
   };

@@ -57,7 +57,7 @@ base::Status calculate(const CalculateArguments& arguments, const cli::Environme
   ZKP_CHECK(make_uniform_or_warn(*read.program, read.wasm.bytes(), arguments.files.wasm,
                                  arguments.timing, environment.stop));
   const auto witness = calculate_witness(read, arguments.files, environment, arguments.timing);
-  if (!witness.ok()) return with_advice_to_debug(witness.error(), *read.program);
+  if (!witness.ok()) return with_advice_to_debug(witness.error(), read.program->mode());
   if (read.program->mode() == prover::engine::WitnessProgram::Mode::graph) {
     cli::warn({arguments.files.wasm,
                "a witness graph checks nothing. A proof or `zkp wtns check` finds a broken "

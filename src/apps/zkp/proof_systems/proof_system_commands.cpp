@@ -130,7 +130,7 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
   // The key is checked while this thread calculates the witness.
   const auto load = [&] { return one_shot.load(zkey.bytes(), arguments.system); };
   const auto key = std::async(std::launch::async, load).share();
-  ZKP_TRY(const auto read, read_witness_files(arguments.files));
+  ZKP_TRY(auto read, read_witness_files(arguments.files));
   one_shot.beside().use_for(*read.program);
   ZKP_CHECK(make_uniform_or_warn(*read.program, read.wasm.bytes(), arguments.files.wasm,
                                  arguments.timing, environment.stop));
@@ -140,15 +140,22 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
     warn_if_unused(one_shot.beside(), **key.get());
     return key.get()->get();
   };
+  const auto mode = read.program->mode();
+  const auto get_program = [&]() -> base::Result<std::shared_ptr<const engine::WitnessProgram>> {
+    if (!read.program) {
+      ZKP_TRY(read.program, read_program(read.wasm));
+    }
+    return std::shared_ptr<const engine::WitnessProgram>(std::move(read.program));
+  };
   ZKP_CHECK(save_proof(arguments, arguments.files.wasm, out, environment,
                        [&](prover::Job job) -> base::Result<statement::JsonProof> {
                          if (!read.program->ranges() && key.get().ok())
                            job.ranges = one_shot.find_ranges(**key.get(), job);
                          auto proof = engine::for_caller_with_inputs(
-                             engine::full_prove(await_key, *read.program, read.inputs, job));
+                             engine::full_prove(await_key, get_program, read.inputs, job));
                          if (proof.ok()) return proof;
                          if (proof.error().reason != base::Reason::wrong_input)
-                           return with_advice_to_debug(proof.error(), *read.program);
+                           return with_advice_to_debug(proof.error(), mode);
                          return arguments.files.add_culprit(proof.error());
                        }));
   finish_with(one_shot, **key.get());

@@ -6,7 +6,6 @@
 
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/witness_sources.h"
-#include "base/os/resources.h"
 #include "prover/engine/one_shot/kept_steps.h"
 
 namespace zkp::apps {
@@ -46,8 +45,7 @@ base::Status refuse_missing_inputs(const prover::engine::WitnessProgram& program
 base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
     const UserFile& wasm) {
   ZKP_TRY(const auto cache, prover::engine::UserCache::open());
-  return prover::engine::read_program_once(
-      wasm.bytes(), {.max_unrolling_bytes = base::usable_resources().memory_bytes / 2}, cache);
+  return prover::engine::read_program_once(wasm.bytes(), {}, cache);
 }
 
 void add_reduce_inputs_option(CLI::App& command, bool& reduce_inputs) {
@@ -103,10 +101,10 @@ prover::Job logging_job(const cli::Environment& environment) {
           .log = cli::say_log};
 }
 
-base::Error with_advice_to_debug(base::Error error, const prover::engine::WitnessProgram& program) {
+base::Error with_advice_to_debug(base::Error error, prover::engine::WitnessProgram::Mode mode) {
   const bool has_failed =
       error.reason == base::Reason::unsatisfied || error.reason == base::Reason::program_failed;
-  if (has_failed && program.mode() != prover::engine::WitnessProgram::Mode::graph) {
+  if (has_failed && mode != prover::engine::WitnessProgram::Mode::graph) {
     error.details.push_back({"", "`zkp wtns debug` with the same program and inputs explains why"});
   }
   return error;

@@ -28,7 +28,7 @@ base::Result<prover::circom::Inputs> read_input_file(const prover::engine::Curve
                                                      const UserFile& file, const std::string& path,
                                                      bool reduce_inputs = false);
 
-// Reads a witness program, which may take half of the machine's memory while it is unrolled.
+// Reads a witness program. A graph may come from the user's cache.
 base::Result<std::unique_ptr<const prover::engine::WitnessProgram>> read_program(
     const UserFile& wasm);
 
@@ -43,7 +43,7 @@ base::Result<ProgramAndInputs> read_witness_files(const WitnessFiles& files,
                                                   const UserFile* sym = nullptr);
 
 // If the inputs have made the program fail, adds the command that explains why.
-base::Error with_advice_to_debug(base::Error error, const prover::engine::WitnessProgram& program);
+base::Error with_advice_to_debug(base::Error error, prover::engine::WitnessProgram::Mode mode);
 
 // Returns a job with which the circuit's log() goes to standard error.
 prover::Job logging_job(const cli::Environment& environment);

@@ -162,17 +162,18 @@ Result<LoadedFileRef> CircomProver::load(FileKind kind, base::MappedFile file) c
     return LoadedFileRef(std::make_shared<Key>(std::move(file), std::move(key)));
   }
   const circom::Limits& limits = options_.witness_limits;
-  ZKP_TRY(auto program,
-          engine::read_program(file.bytes(),
-                               {.limits = limits, .max_unrolling_bytes = limits.memory_bytes}));
+  ZKP_TRY(auto program, engine::read_program(
+                            file.bytes(), {.limits = limits,
+                                           .max_unrolling_bytes = options_.max_unrolling_bytes}));
   return LoadedFileRef(std::make_shared<Program>(std::move(program)));
 }
 
 base::Status CircomProver::unroll(const LoadedFile& program, std::uint64_t memory_bytes,
                                   const std::stop_token& stop) const {
   const auto& loaded = dynamic_cast<const Program&>(program);
-  return loaded.unrolled.unroll(*loaded.program,
-                                std::min(memory_bytes, options_.witness_limits.memory_bytes), stop);
+  return loaded.unrolled.unroll(
+      *loaded.program, std::min(memory_bytes, options_.max_unrolling_bytes.value_or(memory_bytes)),
+      stop);
 }
 
 base::Status CircomProver::make_uniform(const LoadedFile& program,

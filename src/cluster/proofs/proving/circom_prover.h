@@ -15,6 +15,7 @@ class CircomProver final : public Prover {
     const prover::math::Kernels& kernels;
     base::Random& random;
     prover::circom::Limits witness_limits = {};  // They apply to circom's witness programs.
+    std::optional<std::uint64_t> max_unrolling_bytes = {};  // See WitnessProgram::Options.
     // The worker's memory. make_key() fails if it needs more.
     std::uint64_t memory_bytes = UINT64_MAX;
   };

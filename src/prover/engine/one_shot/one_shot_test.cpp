@@ -1,4 +1,5 @@
 #include <fstream>
+#include <map>
 #include <thread>
 
 #include <gmock/gmock.h>
@@ -62,6 +63,25 @@ class OneShot : public testing::Test {
   const base::MappedFile zkey_ = base::mapped_file(test_file("product.zkey"));
   base::SeededRandom random_{1};
 };
+
+TEST_F(OneShot, AProgramIsFreedBeforeTheProof) {
+  const auto key = load_key(zkey_.bytes()).value();
+  const Bytes wasm = test_file("product.wasm");
+  const auto inputs = default_curve().read_inputs(R"({"x": 2, "y": 3})", {}).value();
+  std::weak_ptr<const WitnessProgram> given;
+  const auto get_program = [&]() -> base::Result<std::shared_ptr<const WitnessProgram>> {
+    const std::shared_ptr<const WitnessProgram> program = read_program(wasm).value();
+    given = program;
+    return program;
+  };
+  std::map<Stage, bool> is_held;
+  Job job{.kernels = math::default_kernels(), .random = random_};
+  job.on_stage = [&](Stage stage) { is_held[stage] = !given.expired(); };
+  const auto await_key = [&] { return base::Result<const systems::LoadedKey*>(key.get()); };
+  EXPECT_TRUE(full_prove(await_key, get_program, inputs, job).ok());
+  EXPECT_TRUE(is_held.at(Stage::witness));
+  EXPECT_FALSE(is_held.at(Stage::proof));
+}
 
 TEST_F(OneShot, ACacheReturnsOnlyWholeFiles) {
   EXPECT_EQ(found("a"), "nothing");

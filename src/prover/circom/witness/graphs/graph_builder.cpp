@@ -27,7 +27,8 @@ base::Result<GraphBuilder> GraphBuilder::start(std::uint64_t node_count, std::si
     return invalid_module(
         fmt::format("the graph claims {} nodes, but has only {} bytes", node_count, size_bytes));
   }
-  const std::size_t max_nodes = UnrollLimits::for_memory(limits.memory_bytes).nodes;
+  const std::size_t max_nodes =
+      std::min(UnrollLimits::for_memory(limits.memory_bytes).nodes, kMaxWires);
   if (node_count > max_nodes)
     return module_over_limit("the number of the graph's nodes", node_count, max_nodes);
   GraphBuilder builder(max_nodes);

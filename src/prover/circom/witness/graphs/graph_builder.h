@@ -30,7 +30,7 @@ class GraphBuilder {
   // The most values that the inputs of a graph can have together.
   static constexpr std::uint32_t kMaxSlots = 1 << 22;
   // A graph has at most as many wires as it can have nodes. Readers need keep only one more.
-  static constexpr std::size_t kMaxWires = UnrollLimits::kMaxNodes;
+  static constexpr std::size_t kMaxWires = UnrollLimits::kUsualNodes;
 
   // Fails with too_large if so many nodes exceed the limits, and with invalid_argument if
   // `size_bytes` cannot hold them.

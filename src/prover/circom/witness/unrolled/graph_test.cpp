@@ -8,6 +8,7 @@
 #include "prover/circom/witness/machine/integers.h"
 #include "prover/circom/witness/unrolled/paths.h"
 #include "prover/circom/witness/unrolled/steps.h"
+#include "prover/circom/witness/unrolled/unroll.h"
 
 namespace zkp::prover::circom::witness {
 namespace {
@@ -158,6 +159,15 @@ TEST(Paths, ComparingManyPathsCanBeStopped) {
   stop.request_stop();
   EXPECT_FALSE(paths.is_covered(Paths::kAlways, parts));
   EXPECT_TRUE(paths.is_exhausted());
+}
+
+TEST(UnrollLimits, GrowWithTheMemory) {
+  const auto small = UnrollLimits::for_memory(1'000'000);
+  EXPECT_EQ(small.nodes, 10'000U);
+  EXPECT_EQ(small.scale(), 1U);
+  const auto large = UnrollLimits::for_memory(16'000'000'000);
+  EXPECT_EQ(large.nodes, 160'000'000U);
+  EXPECT_EQ(large.scale(), 8U);
 }
 
 }  // namespace

@@ -17,8 +17,8 @@ constexpr std::uint64_t kStepsBetweenChecks = 1 << 16;
 
 }  // namespace
 
-Paths::Paths(Graph& graph, std::stop_token stop)
-    : graph_(graph), stop_(std::move(stop)), paths_(2) {
+Paths::Paths(Graph& graph, std::stop_token stop, std::size_t scale)
+    : graph_(graph), stop_(std::move(stop)), max_paths_(scale * kMaxPaths), paths_(2) {
   paths_[kNever].impossible = true;
 }
 
@@ -40,7 +40,7 @@ std::pair<PathId, PathId> Paths::split(PathId path, NodeId condition) {
   }
   const auto half = static_cast<PathId>(paths_.size());
   const std::uint32_t depth = paths_[path].depth + 1;
-  exhausted_ |= depth > kMaxConditions || paths_.size() > kMaxPaths;
+  exhausted_ |= depth > kMaxConditions || paths_.size() > max_paths_;
   paths_.push_back({.parent = path, .condition = condition, .parts = {}, .depth = depth});
   paths_.push_back({.parent = path, .condition = condition, .parts = {}, .depth = depth});
   return {half, half + 1};
@@ -91,7 +91,7 @@ PathId Paths::join(PathId a, PathId b) {
   std::uint32_t depth = 0;
   for (const PathId part : parts) depth = std::max(depth, paths_[part].depth);
   part_count_ += parts.size();
-  exhausted_ |= part_count_ > kMaxParts || paths_.size() > kMaxPaths;
+  exhausted_ |= part_count_ > kMaxParts || paths_.size() > max_paths_;
   const auto joined = static_cast<PathId>(paths_.size());
   paths_.push_back({.parts = std::move(parts), .depth = depth + 1});
   paths_.emplace_back();  // This padding keeps the first half of each split at an even id.

@@ -20,7 +20,8 @@ class Paths {
  public:
   static constexpr PathId kAlways = 0;  // This path contains all inputs.
 
-  Paths(Graph& graph, std::stop_token stop);
+  // `scale` multiplies the number of paths that there may be.
+  Paths(Graph& graph, std::stop_token stop, std::size_t scale = 1);
 
   // Returns whether comparisons took too long, there are too many paths, or a stop was requested.
   // After that, paths are no longer compared and the results are meaningless.
@@ -66,6 +67,7 @@ class Paths {
 
   Graph& graph_;
   const std::stop_token stop_;
+  const std::size_t max_paths_;
   std::vector<Path> paths_;
   // Cached results for joined paths. Without them, nested joins would take exponential time.
   using Answers = std::unordered_map<std::uint64_t, bool>;

@@ -179,10 +179,12 @@ class Unroller {
           ErrorCode::deadline_exceeded,
           fmt::format("the circuit's program was not unrolled within {} ms", limits_.time.count())};
     }
-    if (instructions_ > limits_.instructions ||
+    const std::size_t scale = limits_.scale();
+    if (instructions_ / scale > limits_.instructions ||
         graph_.nodes().size() + unrolled_.log_texts.size() > limits_.nodes ||
-        paths_.is_exhausted() || integers_.count() + memory_.version_count() > kMaxVersions ||
-        memory_.bytes().size() > kMaxMemoryBytes) {
+        paths_.is_exhausted() ||
+        integers_.count() + memory_.version_count() > scale * kMaxVersions ||
+        memory_.bytes().size() > scale * kMaxMemoryBytes) {
       return Error{ErrorCode::too_large,
                    "it reaches the limit of steps or of memory" + place_in_source()};
     }
@@ -677,7 +679,7 @@ class Unroller {
       std::chrono::steady_clock::now() + limits_.time;
   Unrolled unrolled_;
   Graph& graph_ = unrolled_.graph;
-  Paths paths_{graph_, limits_.stop};
+  Paths paths_{graph_, limits_.stop, limits_.scale()};
   PathId path_ = Paths::kAlways;
 
   SymbolicMemory memory_;

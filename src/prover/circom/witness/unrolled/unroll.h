@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <stop_token>
 #include <vector>
 
@@ -33,21 +34,23 @@ struct Unrolled {
 };
 
 struct UnrollLimits {
-  static constexpr std::size_t kMaxNodes = 20'000'000;
+  static constexpr std::size_t kUsualNodes = 20'000'000;
+  static constexpr std::size_t kMaxNodes = 500'000'000;
 
-  std::uint64_t instructions = 2'000'000'000;  // The limit of executed instructions.
-  std::size_t nodes = kMaxNodes;  // The limit of graph nodes, which take about 50 bytes each.
+  std::uint64_t instructions = 2'000'000'000;  // The limit of executed instructions, times scale().
+  std::size_t nodes = kUsualNodes;  // The limit of graph nodes, which take about 50 bytes each.
   std::stop_token stop = {};
   std::chrono::milliseconds time = kDefaultWitnessTime;
 
   // Returns the limits with which a graph and its conversion into steps fit into this memory.
   static UnrollLimits for_memory(std::uint64_t size_bytes, std::stop_token stop = {}) {
     constexpr std::uint64_t kNodeBytes = 100;
-    UnrollLimits limits{.stop = std::move(stop)};
-    if (size_bytes / kNodeBytes < limits.nodes)
-      limits.nodes = static_cast<std::size_t>(size_bytes / kNodeBytes);
-    return limits;
+    return {.nodes = static_cast<std::size_t>(
+                std::min<std::uint64_t>(size_bytes / kNodeBytes, kMaxNodes)),
+            .stop = std::move(stop)};
   }
+  // The limits of all other work grow by this factor, so that only the memory limits a large circuit.
+  [[nodiscard]] std::size_t scale() const { return std::max<std::size_t>(1, nodes / kUsualNodes); }
 };
 
 // Runs a program once with symbolic values for `inputs`, which lists all input signals in any
