@@ -1,17 +1,22 @@
 // What the time of a proof reveals with each timing, and what that timing costs.
 //
-//   node test/perf/timing.mjs leaks|instructions|speed [--proofs N] [--rounds N] [--only SETTING,...] [--peer COMMAND] FOLDER...
+//   node test/perf/timing.mjs leaks|first|network|instructions|speed [--proofs N] [--rounds N] [--only SETTING,...] [--peer COMMAND] FOLDER...
 //
 // FOLDER has circuit.zkey, circuit.wasm, circuit.r1cs, inputs/typical.json and more inputs beside that. A missing folder with the
-// name message, tree or sha256 is made. `leaks` compares the times of N proofs of all inputs, and `instructions` their counts under
-// Valgrind. `speed` proves the typical inputs with each setting in turn. Its peer is that of prepared.mjs. Needs GNU time.
+// name message, tree or sha256 is made. `leaks` compares the times of N proofs of all inputs, with a loaded key. `first` does so for
+// whole processes without the user's cache, and `network` for the tasks of `zkp dev`, as their client sees them. `instructions` counts
+// under Valgrind. `speed` proves the typical inputs with each setting in turn. Its peer is that of prepared.mjs. Needs GNU time.
+import { randomInt } from "node:crypto";
 import { existsSync, readdirSync } from "node:fs";
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
 
+import { jsonIn, scratchFolder } from "../harness/files.mjs";
 import { countInstructions, spreadInPercent } from "../harness/instructions.mjs";
+import { Api, withDev } from "../harness/network.mjs";
 import { circuitIn } from "./circuits.mjs";
-import { file, inTurn, report, run, timed, timedPeer, useFolder, zkp } from "./in_turn.mjs";
+import { file, inTurn, median, report, run, timed, timedPeer, useFolder, zkp } from "./in_turn.mjs";
+import { largestT } from "./welch.mjs";
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -59,6 +64,41 @@ function leaks(say) {
   }
 }
 
+/** Calls prove(path) for all inputs in a random order, again and again, and describes the times. */
+async function compareTimes(prove) {
+  const paths = inputs();
+  const times = paths.map(() => []);
+  for (let count = 0; count < Number(options.proofs); count += 1) {
+    const [i, start] = [randomInt(paths.length), performance.now()];
+    await prove(paths[i]);
+    times[i].push(performance.now() - start);
+  }
+  const ms = times.map(median);
+  return `${spreadInPercent(ms).toFixed(2)} %, t = ${largestT(times).toFixed(1)}; ${named(ms)} ms`;
+}
+
+const timings = settings.filter((setting) => !setting.includes("-"));
+
+async function first(say) {
+  process.env.ZKP_DISK_CACHE_MIB = "0";
+  const [zkey, wasm] = circuit();
+  for (const timing of timings) {
+    const prove = (path) => run([...zkp, "groth16", "fullprove", path, wasm, zkey, "/dev/null", file("public.json"), "--timing", timing]);
+    say(timing, await compareTimes(prove));
+  }
+}
+
+async function network(say) {
+  const [zkey, wasm] = circuit();
+  await withDev(scratchFolder(), async (url) => {
+    for (const timing of timings) {
+      run([...zkp, "circuit", "add", timing, "--zkey", zkey, "--wasm", wasm, "--timing", timing, "--url", url]);
+      const api = new Api(url);
+      say(timing, await compareTimes((path) => api.prove({ circuit_type: timing, inputs: jsonIn(path) })));
+    }
+  });
+}
+
 function instructions(say) {
   for (const setting of settings) {
     const counts = countInstructions(zkp[0], ...circuit(), inputs(), optionsOf(setting));
@@ -76,10 +116,10 @@ function speed() {
 }
 
 const [mode, ...folders] = positionals;
-const measure = { leaks, instructions, speed }[mode];
-if (!measure) throw new Error("the first argument must be leaks, instructions or speed");
+const measure = { leaks, first, network, instructions, speed }[mode];
+if (!measure) throw new Error("the first argument must be leaks, first, network, instructions or speed");
 for (const folder of folders) {
   useFolder(folder);
   const { name } = await circuitIn(file("."));
-  measure((setting, text) => console.log(`${name}, ${setting}: ${text}`));
+  await measure((setting, text) => console.log(`${name}, ${setting}: ${text}`));
 }
