@@ -66,11 +66,8 @@ def test_a_refusal_of_the_timing_is_known_by_its_status_and_pointer(drive, proxy
     assert drive.error("register", **PRODUCT, timing="uniform")["code"] == "invalid_argument"
 
 
-@pytest.mark.parametrize("choice", CHOICES)
-def test_a_program_with_a_loop_warns_once(drive, choice):
+@pytest.mark.parametrize("choice", [{}, *CHOICES])
+def test_a_program_with_a_loop_warns_once_and_says_why(drive, choice):
     (warning,) = timing_warnings(drive("full_prove", circuit="varying", repeat=2, at_once=2, **choice))
     assert "varying@1" in warning
-
-
-def test_a_call_that_has_not_asked_gets_no_warning(drive):
-    assert timing_warnings(drive("full_prove", circuit="varying")) == []
+    assert "how often a loop runs" in warning

@@ -64,6 +64,7 @@ class Timings(WithReferences):
                 ended = self.completes(submitter.submit(task))
                 self.assertEqual(ended["witness_time_varies"], varies)
                 path = f"/api/v1/proof/{ended['task_id']}"
+                self.assertEqual("in the template" in reader.get(path).get("witness_time_warning", ""), varies)
                 self.assertEqual(["prove_ms" in api.get(path) for api in (submitter, reader)], [True, not varies])
             inputs = self.folder / "inputs.json"
             inputs.write_text(json.dumps({"tasks": [vote(), {"circuit_type": "product", "inputs": {"x": 6, "y": 7}}]}))

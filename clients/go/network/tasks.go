@@ -77,16 +77,17 @@ type submission struct {
 }
 
 type task struct {
-	ID                string `json:"task_id"`
-	Status, Circuit   string
-	Progress          float64
-	Result            Result
-	Error             *zkp.Error
-	Warnings          []detail
-	Labels            map[string]string
-	KeyRevoked        bool       `json:"key_revoked"`
-	WitnessTimeVaries bool       `json:"witness_time_varies"`
-	ExpiresAt         *time.Time `json:"expires_at"`
+	ID                 string `json:"task_id"`
+	Status, Circuit    string
+	Progress           float64
+	Result             Result
+	Error              *zkp.Error
+	Warnings           []detail
+	Labels             map[string]string
+	KeyRevoked         bool       `json:"key_revoked"`
+	WitnessTimeVaries  bool       `json:"witness_time_varies"`
+	WitnessTimeWarning string     `json:"witness_time_warning"`
+	ExpiresAt          *time.Time `json:"expires_at"`
 }
 
 func (t *task) result() *Result {
@@ -236,9 +237,7 @@ func (c *Client) wait(ctx context.Context, t task, s *submission) (*Result, erro
 	if t.Status != "completed" {
 		return nil, t.failure()
 	}
-	if s.Timing == zkp.TimingUniform {
-		t.warnIfTimeVaries(ctx)
-	}
+	t.warnIfTimeVaries(ctx)
 	progress(zkp.StageProof, 1)
 	return t.result(), nil
 }

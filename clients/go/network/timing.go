@@ -43,6 +43,6 @@ func (t *task) warnIfTimeVaries(ctx context.Context) {
 		return
 	}
 	if _, hasWarned := warnedCircuits.LoadOrStore(t.Circuit, true); !hasWarned {
-		slog.WarnContext(ctx, t.Circuit+": the time of the witness program can reveal its inputs; for a .wasm, `zkp wtns calculate` names the template")
+		slog.WarnContext(ctx, t.Circuit+": "+cmp.Or(t.WitnessTimeWarning, "the time of the witness program can reveal its inputs"))
 	}
 }

@@ -1,10 +1,20 @@
 #include "cluster/rpc/stages_message.h"
 
+#include <algorithm>
+
 namespace zkp::cluster::rpc {
 namespace {
 
 using StageMilliseconds = std::chrono::duration<double, std::milli>;
 constexpr StageMilliseconds kMaxStageTime = std::chrono::days(7);
+
+// The text has names from a user's program, and goes into JSON and the database.
+std::string plain_warning(std::string_view text) {
+  constexpr std::size_t kMaxBytes = 1000;
+  std::string plain(text.substr(0, kMaxBytes));
+  std::ranges::replace_if(plain, [](char c) { return c < ' ' || c > '~'; }, '?');
+  return plain;
+}
 
 }  // namespace
 
@@ -19,6 +29,7 @@ void write_stages(const task::Stages& stages, v1::Succeeded& message) {
   message.set_has_references(stages.has_references);
   if (stages.timing) message.set_timing(std::string(name_of(*stages.timing)));
   message.set_witness_time_varies(stages.witness_time_varies);
+  message.set_witness_time_warning(plain_warning(stages.witness_time_warning));
 }
 
 std::optional<task::Stages> read_stages(const v1::Succeeded& message) {
@@ -40,7 +51,8 @@ std::optional<task::Stages> read_stages(const v1::Succeeded& message) {
                             .is_key_prepared = message.is_key_prepared(),
                             .has_references = message.is_key_prepared() && message.has_references(),
                             .timing = timing.ok() ? std::optional(*timing) : std::nullopt,
-                            .witness_time_varies = message.witness_time_varies()};
+                            .witness_time_varies = message.witness_time_varies(),
+                            .witness_time_warning = plain_warning(message.witness_time_warning())};
   return is_possible && has_time ? std::optional(stages) : std::nullopt;
 }
 

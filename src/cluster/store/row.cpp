@@ -315,6 +315,7 @@ std::optional<std::string> write_stages(const std::optional<Stages>& stages) {
   for (const auto& [name, flag] : kStageFlags) json[name] = (*stages).*flag;
   if (stages->timing) json["timing"] = name_of(*stages->timing);
   if (stages->witness_time_varies) json["varies"] = true;
+  if (!stages->witness_time_warning.empty()) json["warning"] = stages->witness_time_warning;
   return json.dump();
 }
 
@@ -330,6 +331,7 @@ std::optional<Stages> parse_stages(std::string_view text) {
   for (const auto& [name, flag] : kStageFlags) stages.*flag = json[name] == true;
   if (json["timing"].is_string()) stages.timing = stored_timing(json["timing"].get<std::string>());
   stages.witness_time_varies = json["varies"] == true;
+  if (json["warning"].is_string()) stages.witness_time_warning = json["warning"].get<std::string>();
   return stages;
 }
 

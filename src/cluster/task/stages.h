@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <optional>
+#include <string>
 
 #include "statement/timing.h"
 
@@ -21,7 +22,8 @@ struct Stages {
   bool is_key_prepared = false;
   bool has_references = false;  // The key was prepared with the circuit's references.
   std::optional<statement::Timing> timing = {};  // Old attempts have none stored.
-  bool witness_time_varies = false;  // The witness program's time can depend on its inputs.
+  bool witness_time_varies = false;       // The witness program's time can depend on its inputs.
+  std::string witness_time_warning = {};  // It says why, and names the template.
 
   friend bool operator==(const Stages&, const Stages&) = default;
 };

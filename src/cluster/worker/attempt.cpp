@@ -66,10 +66,13 @@ class Proving {
   }
 
   // The program is asked only after the proof, which may have refuted its unrolled form.
-  [[nodiscard]] bool witness_time_varies(const prover::Job& job) const {
-    return plan_work(job.timing).is_uniform &&
-           (statement_.circuit.shape() != nullptr ||
-            (program_ && !bench_.ports.prover.make_uniform(*program_, job.stop).ok()));
+  [[nodiscard]] std::string witness_time_warning(const prover::Job& job) const {
+    if (!plan_work(job.timing).is_uniform) return "";
+    if (statement_.circuit.shape() != nullptr)
+      return "the time of a built-in circuit's witness can reveal its inputs";
+    const base::Status uniform =
+        program_ ? bench_.ports.prover.make_uniform(*program_, job.stop) : base::Status();
+    return uniform.ok() ? "" : uniform.error().message;
   }
 
  private:
@@ -220,7 +223,8 @@ AttemptResult run_attempt(const Workbench& bench, RunningAttempt& attempt, First
   times.is_key_prepared = cache_use.has_cache;
   times.has_references = cache_use.has_references;
   times.timing = job.timing;
-  times.witness_time_varies = proving.witness_time_varies(job);
+  times.witness_time_warning = proving.witness_time_warning(job);
+  times.witness_time_varies = !times.witness_time_warning.empty();
   return Success{*proof, times};
 }
 

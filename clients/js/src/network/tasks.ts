@@ -46,6 +46,8 @@ export interface Task {
   /** Why a pending task has no worker. */
   waiting?: { code: string; message: string };
   witness_time_varies?: boolean;
+  /** Says why, and names the template. */
+  witness_time_warning?: string;
   /** The answer to a submission has warnings, and so has a completed task whose key is unsafe or revoked. */
   warnings?: { pointer: string; detail: string }[];
 }

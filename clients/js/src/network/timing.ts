@@ -20,12 +20,11 @@ const circuitsWarnedOf = new Set<string>();
 
 /** Warns once for each version of a circuit. */
 export function warnIfTimeVaries(
-  { circuit, witness_time_varies }: { circuit: string; witness_time_varies?: boolean },
+  task: { circuit: string; witness_time_varies?: boolean; witness_time_warning?: string },
   options: { onWarning?: (message: string) => void },
 ): void {
-  if (!witness_time_varies || circuitsWarnedOf.has(circuit)) return;
-  circuitsWarnedOf.add(circuit);
-  (options.onWarning ?? warnOnce)(
-    `${circuit}: the time of the witness program can reveal its inputs; for a .wasm, \`zkp wtns calculate\` names the template`,
-  );
+  if (!task.witness_time_varies || circuitsWarnedOf.has(task.circuit)) return;
+  circuitsWarnedOf.add(task.circuit);
+  const warning = task.witness_time_warning ?? "the time of the witness program can reveal its inputs";
+  (options.onWarning ?? warnOnce)(`${task.circuit}: ${warning}`);
 }

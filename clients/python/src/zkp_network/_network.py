@@ -143,7 +143,7 @@ class Client:
         """Proves a circuit, such as "vote" or "vote@2", from its inputs."""
         stop, request = Stop(cancel, self._seconds(timeout)), _request(circuit, priority, deadline_s, labels, timing)
         task = self._submit_inputs(request, inputs, reduce_inputs, idempotency_key, stop)
-        return self._wait(task, "timing" in request, on_progress, stop)
+        return self._wait(task, on_progress, stop)
 
     def prove(
         self,
@@ -162,7 +162,7 @@ class Client:
         """Proves a circuit from an uncompressed .wtns, which is sent in parts."""
         stop, request = Stop(cancel, self._seconds(timeout)), _request(circuit, priority, deadline_s, labels, timing)
         task = self._submit_witness(request, witness, idempotency_key, on_progress, stop)
-        return self._wait(task, "timing" in request, on_progress, stop)
+        return self._wait(task, on_progress, stop)
 
     def submit(
         self,
@@ -348,7 +348,7 @@ class Client:
 
         return Uploads(self._gateway, request["circuit_type"], on_progress, stop).send({"witness": witness}, submit)
 
-    def _wait(self, task: dict[str, Any], is_uniform: bool, on_progress: Progress | None, stop: Stop) -> NetworkResult:
+    def _wait(self, task: dict[str, Any], on_progress: Progress | None, stop: Stop) -> NetworkResult:
         path, wait = f"/proof/{task['task_id']}", "500ms" if on_progress else "30s"
         accepted = task
         try:
@@ -367,8 +367,7 @@ class Client:
         warn_about(task, stacklevel=3, earlier=accepted)
         if task["status"] != "completed":
             raise failure_of(task)
-        if is_uniform:
-            warn_if_time_varies(task, stacklevel=3)
+        warn_if_time_varies(task, stacklevel=3)
         if on_progress:
             on_progress("proof", 1.0)
         return result_of(task)

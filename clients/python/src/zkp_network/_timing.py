@@ -32,6 +32,5 @@ def warn_if_time_varies(task: dict[str, Any], stacklevel: int) -> None:
     """Warns once for each version of a circuit. setdefault() is atomic, so threads need no lock."""
     mark = object()
     if task.get("witness_time_varies") and _warned_circuits.setdefault(task["circuit"], mark) is mark:
-        advice = "for a .wasm, `zkp wtns calculate` names the template"
-        message = f"{task['circuit']}: the time of the witness program can reveal its inputs; {advice}"
-        warnings.warn(message, ZkpWarning, stacklevel=stacklevel + 1)
+        warning = task.get("witness_time_warning", "the time of the witness program can reveal its inputs")
+        warnings.warn(f"{task['circuit']}: {warning}", ZkpWarning, stacklevel=stacklevel + 1)

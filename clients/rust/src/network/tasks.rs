@@ -82,6 +82,7 @@ pub(super) struct Task {
     pub expires_at: Option<String>,
     #[serde(default)]
     witness_time_varies: bool,
+    witness_time_warning: Option<String>,
     progress: f64,
     result: Option<Outcome>,
     error: Option<Error>,
@@ -282,8 +283,8 @@ impl Client {
         }
         task.log_warnings(&known);
         let completed = task.completed().ok_or_else(|| task.failure())?;
-        if task.witness_time_varies && matches!(uniform_if_asked(self.timing), Ok(Some(_))) {
-            warn_of_varying_time(&task.circuit);
+        if task.witness_time_varies {
+            warn_of_varying_time(&task.circuit, task.witness_time_warning.as_deref());
         }
         progress(Stage::Proof, 1.0);
         Ok(completed)

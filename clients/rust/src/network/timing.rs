@@ -15,13 +15,11 @@ pub fn uniform_if_asked(own: Option<Timing>) -> Result<Option<Timing>> {
 }
 
 /// Warns once for each version of a circuit.
-pub fn warn_of_varying_time(circuit: &str) {
+pub fn warn_of_varying_time(circuit: &str, warning: Option<&str>) {
     static WARNED: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
     let is_first = WARNED.lock().unwrap_or_else(PoisonError::into_inner).insert(circuit.into());
     if is_first {
-        log::warn!(
-            "{circuit}: the time of the witness program can reveal its inputs; \
-             for a .wasm, `zkp wtns calculate` names the template"
-        );
+        let warning = warning.unwrap_or("the time of the witness program can reveal its inputs");
+        log::warn!("{circuit}: {warning}");
     }
 }

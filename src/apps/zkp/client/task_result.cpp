@@ -105,7 +105,9 @@ base::Status save_task(const cli::Json& task, const base::Result<cli::Json>& key
 
 void warn_if_time_varies(const cli::Json& task) {
   if (!cli::flag_at(task, "witness_time_varies")) return;
-  cli::warn({cli::text_at(task, "circuit"), "the time of its witness can depend on the inputs"});
+  const std::string warning = cli::text_at(task, "witness_time_warning");
+  cli::warn({cli::text_at(task, "circuit"),
+             warning.empty() ? "the time of its witness can depend on the inputs" : warning});
 }
 
 base::Status take_result(const cluster::client::ApiClient& api, const std::string& task_id,

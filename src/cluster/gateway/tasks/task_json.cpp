@@ -186,6 +186,8 @@ ordered_json task_json(const Task& task, const std::vector<AttemptRecord>& histo
     if (has_times) add_stages(json, task, attempt);
     // Up to data format 5, only the attempt has the timing.
     add_timing(json, attempt.stages->timing, attempt.stages->witness_time_varies);
+    if (!attempt.stages->witness_time_warning.empty())
+      json["witness_time_warning"] = attempt.stages->witness_time_warning;
   }
   json["history"] = ordered_json::array();
   for (const AttemptRecord& attempt : history)

@@ -158,7 +158,8 @@ class StoreModel {
                   .proof = task::Stages::Duration(starts.size()),
                   .has_references = brings_start,
                   .timing = brings_start ? statement::Timing::fastest : statement::Timing::uniform,
-                  .witness_time_varies = starts.size() % 3 == 0};
+                  .witness_time_varies = starts.size() % 3 == 0,
+                  .witness_time_warning = starts.size() % 3 == 0 ? "in \"T\"" : ""};
       }
       starts.push_back({id, attempt, started_at});
       completions.push_back(
