@@ -33,17 +33,15 @@ zkp_job* zkp_wasm_new_job();
 const char* zkp_wasm_kernels();
 // Unrolls a witness program, which makes it faster. Native builds do that in the background.
 void zkp_wasm_translate(const zkp_program* program);
-// Outputs the ranges of an unrolled program's wires, which make a uniform proof faster, or nothing.
-zkp_error* zkp_wasm_ranges(const zkp_program* program, zkp_buffer** ranges);
 
 // On the dispatcher, these two functions do the work of zkp_prove(): begin a proof, and then pass
 // in each answer of an executor. With zero executors, the first call completes the proof. The
 // outputs stay null until the proof is complete, and the key must live until then. A new proof or
 // an error ends the previous proof, and the caller must drop any further answers for it.
-// `ranges` is empty, or the output of zkp_wasm_ranges() in any instance.
-zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* ranges, std::size_t ranges_size,
-                                const void* wtns, std::size_t size, unsigned executors,
-                                bool is_uniform, zkp_buffer** proof_json, zkp_buffer** public_json);
+// If `program` has calculated a uniform witness, its ranges make the proof faster. It may be null.
+zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const zkp_program* program, const void* wtns,
+                                std::size_t size, unsigned executors, bool is_uniform,
+                                zkp_buffer** proof_json, zkp_buffer** public_json);
 zkp_error* zkp_wasm_take_answer(unsigned executor, const void* answer, std::size_t size,
                                 zkp_buffer** proof_json, zkp_buffer** public_json);
 

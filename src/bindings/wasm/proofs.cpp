@@ -89,32 +89,16 @@ zkp_error* drive(const std::function<base::Status(ProofDriver&)>& step, zkp_buff
 
 using namespace zkp::bindings;  // NOLINT(google-build-using-namespace): C has no namespaces
 
-zkp_error* zkp_wasm_ranges(const zkp_program* program, zkp_buffer** ranges) {
-  const auto work = [&]() -> zkp::base::Status {
-    const auto known = program->program->ranges();
-    const auto list = known ? std::span(*known) : std::span<const zkp::prover::ValueRange>();
-    *ranges = buffer_of({reinterpret_cast<const std::uint8_t*>(list.data()), list.size_bytes()})
-                  .release();
-    return {};
-  };
-  return call(ZKP_INTERNAL, work, ranges);
-}
-
-zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const void* ranges, std::size_t ranges_size,
-                                const void* wtns, std::size_t size, unsigned executors,
-                                bool is_uniform, zkp_buffer** proof_json,
-                                zkp_buffer** public_json) {
+zkp_error* zkp_wasm_begin_proof(const zkp_key* key, const zkp_program* program, const void* wtns,
+                                std::size_t size, unsigned executors, bool is_uniform,
+                                zkp_buffer** proof_json, zkp_buffer** public_json) {
   using zkp::prover::Timing;
   const auto begin = [&](ProofDriver& driver) -> zkp::base::Status {
     ZKP_CHECK(require(key, "key"));
     ZKP_TRY(const auto file, borrow(wtns, size, zkp::files::Kind::wtns, "wtns"));
     ZKP_TRY(auto job, default_job());
     job.timing = is_uniform ? Timing::uniform : Timing::fastest;
-    const auto* const first = static_cast<const zkp::prover::ValueRange*>(ranges);
-    if (ranges_size > 0) {
-      job.ranges = std::make_shared<const zkp::prover::WireRanges>(
-          first, first + ranges_size / sizeof(*first));
-    }
+    if (program != nullptr) job.ranges = program->program->ranges();
     return driver.begin(*key->held.key, file.bytes(), executors, std::move(job));
   };
   return drive(begin, proof_json, public_json);

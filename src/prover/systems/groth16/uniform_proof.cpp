@@ -190,10 +190,7 @@ base::Result<std::shared_ptr<const UniformPlan>> UniformPlans::plan_for(Entry wa
   constexpr std::size_t kMaxEntries = 4;
   const auto find = [&] {
     return std::ranges::find_if(entries_, [&](const Entry& entry) {
-      const bool has_same_ranges =
-          entry.ranges == wanted.ranges ||
-          (entry.ranges && wanted.ranges && *entry.ranges == *wanted.ranges);
-      return entry.prepared == wanted.prepared && has_same_ranges;
+      return entry.prepared == wanted.prepared && entry.ranges == wanted.ranges;
     });
   };
   std::unique_lock lock(mutex_);

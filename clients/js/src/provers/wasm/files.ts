@@ -40,8 +40,6 @@ export interface FileRequest {
   kind: FileKind;
   file: NativeFile;
   thread: Thread;
-  /** The JavaScript engine will run this program, as it does for the timing "fastest". */
-  isForEngine?: boolean;
   /** Is called as soon as the file's size is known. */
   onSize?: Log<number>;
   onProgress?: Log<number>;
@@ -101,12 +99,12 @@ export class Files {
     await withErrorContext(name, read, "cache");
   }
 
-  /** Unrolls a program for uniform witnesses, warns if that is not enough, and returns the ranges of its wires. */
-  async makeUniform(program: FileInWorker, name: string): Promise<Uint8Array> {
-    const { ranges, warning, memoryBytes } = await withErrorContext(name, () => program.thread.run("makeUniform", [program.held.id]));
+  /** Unrolls a program for uniform witnesses, warns if that is not enough, and returns the library's handle. */
+  async makeUniform(program: FileInWorker, name: string): Promise<number> {
+    const { handle, warning, memoryBytes } = await withErrorContext(name, () => program.thread.run("makeUniform", [program.held.id]));
     program.held.memoryBytes = memoryBytes;
     if (warning) warnOnce(`${name}: ${warning}`);
-    return ranges;
+    return handle;
   }
 
   countWitness({ held }: FileInWorker): void {
@@ -176,8 +174,8 @@ export class Files {
     return { held: await thread.offer(source, load), curve };
   }
 
-  private async loadProgram(source: Source, { thread, onCurve, isForEngine = false }: FileRequest): Promise<Arrived> {
-    const held = await thread.offer(source, (remote) => thread.run("loadProgram", [remote, isForEngine]));
+  private async loadProgram(source: Source, { thread, onCurve }: FileRequest): Promise<Arrived> {
+    const held = await thread.offer(source, (remote) => thread.run("loadProgram", [remote]));
     const curve = curveNamed(held.curve);
     onCurve?.(curve);
     try {

@@ -20,7 +20,7 @@ export interface Held {
 export interface HeldProgram extends Held {
   /** The name of its curve. */
   curve: string;
-  /** If the engine has not compiled it, only the library can run it, or say what is wrong with it. */
+  /** If the engine has refused it, only the library can run it, or say what is wrong with it. */
   isCompiled: boolean;
 }
 

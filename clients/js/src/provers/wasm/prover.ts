@@ -31,10 +31,8 @@ interface Turn {
   noteCurve(curve?: CurveParameters): void;
 }
 
-/** A witness for a proof. A uniform one comes with the ranges of its program, which make the proof faster. */
-type WitnessSource = Source & { ranges?: Uint8Array };
-type UniformProgram = FileInWorker & { ranges: Uint8Array };
-type UniformWitness = { bytes: Uint8Array; ranges: Uint8Array };
+/** A witness for a proof. A uniform one names the dispatcher's handle of its program, whose ranges make the proof faster. */
+type WitnessSource = Source & { program?: number };
 
 /** The text of an input.json, and whether its values are taken modulo r. */
 interface Inputs {
@@ -100,8 +98,8 @@ export class WasmProver implements NativeProver {
     const [program, given] = [this.absolutePath(wasm), { json: inputs, reduce: options.reduceInputs }];
     return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, async (turn, executors, timing) => {
       if (!isUniform(timing)) return transferableSource(await this.witness(turn, executors, given, program, log), "the witness");
-      const { bytes, ranges } = await this.uniformWitness(turn, executors, given, program, log);
-      return { ...transferableSource(bytes, "the witness"), ranges };
+      const { bytes, handle } = await this.uniformWitness(turn, given, program, log);
+      return { ...transferableSource(bytes, "the witness"), program: handle };
     }).catch((error: ZkpError) => {
       // The caller has given no witness, so its program or its inputs are at fault.
       const isProgramFault = error?.reason === "mismatch" || error?.reason === "unsupported_curve";
@@ -124,7 +122,7 @@ export class WasmProver implements NativeProver {
     const [program, given] = [this.absolutePath(wasm), { json: inputs, reduce: reduceInputs }];
     const work = async (turn: Turn) =>
       isUniform(timing)
-        ? (await this.uniformWitness(turn, this.executors, given, program, log)).bytes
+        ? (await this.uniformWitness(turn, given, program, log)).bytes
         : this.witness(turn, this.executors, given, program, log);
     return this.inTurn(fileLabel("program", program), undefined, work).catch((error: unknown) => {
       if (!(error instanceof WorkerRefused)) throw error;
@@ -143,7 +141,7 @@ export class WasmProver implements NativeProver {
       const work = cache === undefined ? this.makeCache(turn, file, absolute) : this.useCache(turn, file, cache, absolute);
       const isForUniformWork = isUniform(timingOfPreparation(preparation));
       const [saving] = await both(work, this.unroll(turn, isForUniformWork ? undefined : wasm));
-      if (wasm !== undefined && isForUniformWork) await this.uniformProgram(turn, this.executors, wasm);
+      if (wasm !== undefined && isForUniformWork) await this.uniformProgram(turn, wasm);
       return saving;
     }).catch((error: ZkpError) => {
       const remedy =
@@ -246,7 +244,7 @@ export class WasmProver implements NativeProver {
   }
 
   private async witness(turn: Turn, executors: number, inputs: Inputs, file: NativeFile, log: Log): Promise<Uint8Array> {
-    const program = await turn.load({ kind: "program", file, thread: turn.pool.witnessThread(executors), isForEngine: true });
+    const program = await turn.load({ kind: "program", file, thread: turn.pool.witnessThread(executors) });
     turn.files.countWitness(program);
     return logging(log, (onLog) =>
       withErrorContext(fileLabel("program", file), () =>
@@ -255,15 +253,16 @@ export class WasmProver implements NativeProver {
     );
   }
 
-  private async uniformProgram({ pool, files, load }: Turn, executors: number, file: NativeFile): Promise<UniformProgram> {
-    const program = await load({ kind: "program", file, thread: pool.witnessThread(executors) });
-    return { ...program, ranges: await files.makeUniform(program, fileLabel("program", file)) };
+  // The dispatcher runs a uniform program, so that the proof can read its ranges.
+  private async uniformProgram({ pool, files, load }: Turn, file: NativeFile): Promise<FileInWorker & { handle: number }> {
+    const program = await load({ kind: "program", file, thread: pool.dispatcher() });
+    return { ...program, handle: await files.makeUniform(program, fileLabel("program", file)) };
   }
 
-  private async uniformWitness(turn: Turn, executors: number, inputs: Inputs, file: NativeFile, log: Log): Promise<UniformWitness> {
-    const { thread, held, ranges } = await this.uniformProgram(turn, executors, file);
+  private async uniformWitness(turn: Turn, inputs: Inputs, file: NativeFile, log: Log): Promise<{ bytes: Uint8Array; handle: number }> {
+    const { thread, held, handle } = await this.uniformProgram(turn, file);
     const calculate = (onLog: Log) => thread.run("calculateWithLibrary", [held.id, inputs.json, "uniform", inputs.reduce], { onLog });
-    return { bytes: await logging(log, (onLog) => withErrorContext(fileLabel("program", file), () => calculate(onLog))), ranges };
+    return { bytes: await logging(log, (onLog) => withErrorContext(fileLabel("program", file), () => calculate(onLog))), handle };
   }
 
   // The workers start, the module compiles and the files arrive at the same time. The witness need not wait for the
@@ -295,9 +294,7 @@ export class WasmProver implements NativeProver {
       whileLoading(1);
       warnOfUnusedCache(fileLabel("key", file), timing, key.cacheTiming);
       const prove = (remote: RemoteFile) =>
-        thread.run("prove", [key.held.id, witness.ranges ?? new Uint8Array(), remote, executors, isUniform(timing)], {
-          onProgress: whileProving,
-        });
+        thread.run("prove", [key.held.id, witness.program ?? 0, remote, executors, isUniform(timing)], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await withErrorContext(witnessName, () => thread.offer(witness, prove));
       key.hasInvalidCache = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? CACHE_IN_MEMORY}: ${cacheProblem}`);

@@ -142,11 +142,11 @@ export class Operations {
     };
   }
 
-  /** `ranges` is empty, or comes from the program that has calculated a uniform witness. */
-  async prove(key: number, ranges: Uint8Array, witness: RemoteFile, executors: number, isUniform: boolean): Promise<Proved> {
+  /** `program` is the handle of the program that has calculated a uniform witness in this instance, or 0. */
+  async prove(key: number, program: number, witness: RemoteFile, executors: number, isUniform: boolean): Promise<Proved> {
     const { instance } = this;
     this.proofs += 1;
-    const begin = (wtns: Block) => instance.call("zkp_wasm_begin_proof", [key, ranges, wtns, executors, Number(isUniform)], 2);
+    const begin = (wtns: Block) => instance.call("zkp_wasm_begin_proof", [key, program, wtns, executors, Number(isUniform)], 2);
     let made = await this.withFile(witness, begin);
     if (made[0] === 0) made = await this.takeAnswers();
     const [proof, publicSignals] = made.map((buffer) => new TextDecoder().decode(instance.moveOut(buffer)));

@@ -28,7 +28,7 @@ export class Programs {
     private readonly log: Log,
   ) {}
 
-  async loadProgram(file: RemoteFile, isForEngine: boolean): Promise<HeldProgram> {
+  async loadProgram(file: RemoteFile): Promise<HeldProgram> {
     const pieces: Uint8Array[] = [];
     for await (const piece of this.read(file)) pieces.push(piece);
     const bytes = new Uint8Array(pieces.reduce((size, piece) => size + piece.length, 0));
@@ -38,8 +38,7 @@ export class Programs {
       offset += piece.length;
       discard(piece);
     }
-    const program: ProgramInWorker = { bytes };
-    if (isForEngine) program.compiled = await WebAssembly.compile(bytes).catch(() => undefined);
+    const program: ProgramInWorker = { bytes, compiled: await WebAssembly.compile(bytes).catch(() => undefined) };
     this.programs.set(file.id, program);
     const sizes = { fileBytes: bytes.length, memoryBytes: 2 * bytes.length };
     return { id: file.id, ...sizes, curve: curveOfProgram(bytes).name, isCompiled: program.compiled !== undefined };
@@ -67,12 +66,11 @@ export class Programs {
   }
 
   /** Unrolls the program for uniform witnesses. The warning is empty unless their time can still depend on the inputs. */
-  async makeUniform(id: number): Promise<{ ranges: Uint8Array; warning: string; memoryBytes: number }> {
+  async makeUniform(id: number): Promise<{ handle: number; warning: string; memoryBytes: number }> {
     const program = this.programs.get(id)!;
     const [instance, handle] = [await this.started, await this.libraryHandle(program)];
     const warning = new TextDecoder().decode(instance.output("zkp_js_timing_warning", [handle, 0]));
-    const ranges = instance.output("zkp_wasm_ranges", [handle]);
-    return { ranges, warning, memoryBytes: 2 * program.bytes.length + Number(instance.exports.zkp_program_memory_bytes(handle)) };
+    return { handle, warning, memoryBytes: 2 * program.bytes.length + Number(instance.exports.zkp_program_memory_bytes(handle)) };
   }
 
   /** Returns a .wtns file. Only the library can be uniform, because the engine's time depends on the inputs. */
