@@ -25,7 +25,7 @@ export const overviewPage = {
   view({ route, session, health, data: { statistics, tasks } }) {
     return [
       head("Overview", choices(route)),
-      figures(statistics, health.cluster),
+      figures(statistics, health.cluster, may(session, "admin")),
       charts(statistics, { asTable: route.query.charts === "tables", hasTimes: may(session, "admin") }),
       health.cluster && nodesView(health.cluster),
       card(

@@ -86,7 +86,7 @@ export function choices({ query }) {
 
 const latest = (values) => values.findLast((value) => value !== null);
 
-export function figures({ completed, failed, pending, latency_ms: latency }, cluster) {
+export function figures({ completed, failed, pending, latency_ms: latency }, cluster, hasTimes) {
   const ended = total(completed) + total(failed);
   const median = latest(latency.p50);
   return h("dl", { class: "figures", id: "figures" }, [
@@ -99,6 +99,6 @@ export function figures({ completed, failed, pending, latency_ms: latency }, clu
       count(total(failed)),
       ended ? `${count((100 * total(failed)) / ended)} % of those that ended` : "none has ended",
     ),
-    figure("latency", "Latency", median === undefined ? "–" : duration(median), "median, most recent"),
+    hasTimes && figure("latency", "Latency", median === undefined ? "–" : duration(median), "median, most recent"),
   ]);
 }

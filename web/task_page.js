@@ -102,6 +102,7 @@ export const taskPage = {
             ["Worker", task.worker_id && workerLink(task.worker_id)],
             ["Waited", task.queue_ms !== undefined && duration(task.queue_ms)],
             ["Proving took", task.prove_ms !== undefined && duration(task.prove_ms)],
+            ["Timing", task.timing && [task.timing, task.witness_time_warning && `, but ${task.witness_time_warning}`]],
             ["Trace ID", task.trace_id && copyable("the trace ID", task.trace_id)],
           ]),
         ),

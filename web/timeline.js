@@ -54,7 +54,8 @@ function attemptView(attempt, span) {
 
 export function timeline({ status, created_at: created, completed_at: completed, history = [] }) {
   const span = [Date.parse(created), completed ? Date.parse(completed) : Date.now()];
-  const hasTimes = history.every((attempt) => attempt.assigned_at); // Otherwise the end is not exact.
+  // A key that may not see the times gets an end that is whole minutes after the submission.
+  const hasTimes = history.some((attempt) => attempt.assigned_at) || (span[1] - span[0]) % 60_000 !== 0;
   const moment = (key, tone, at, text) =>
     h("li", { class: tone, "data-key": key }, h("div", { class: "when" }, at && time(at)), h("p", {}, h("strong", {}, text)));
   return h("ol", { class: "timeline" }, [

@@ -72,7 +72,7 @@ function inOneUnit(seconds) {
 const figures = ({ total, stored_bytes: stored, most_stored_bytes: quota }) =>
   h("dl", { class: "figures", id: "figures" }, [
     figure("proofs", "Proofs", count(total.proofs), `${count(total.failed)} failed, ${count(total.cancelled)} cancelled`),
-    figure("time", "Worker time", inOneUnit(total.worker_seconds), "in slots of workers"),
+    figure("time", "Worker time", inOneUnit(total.worker_seconds), "in slots of workers; whole minutes unless you are an admin"),
     figure("inputs", "Inputs", size(total.input_bytes), "with witnesses and shares"),
     figure("files", "Circuit files", size(stored), `now, of ${size(quota)}`),
   ]);
