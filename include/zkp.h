@@ -122,8 +122,8 @@ ZKP_API void zkp_job_set_reduce_inputs(zkp_job* job, int reduce);
 /* Limits the time for calculating one witness. The default, 0, means ten minutes. The translation
  * for the first uniform witness does not count. It may take ten times as long, up to ten minutes. */
 ZKP_API void zkp_job_set_witness_time_ms(zkp_job* job, uint64_t time_ms);
-/* Limits the memory of witness programs that this job loads. The default, 0, means 4 GiB, which is
- * also the maximum. */
+/* Limits the memory of witness programs that this job loads. The maximum is 4 GiB. With the
+ * default, 0, a program may take that much, and its translation half of the machine's memory. */
 ZKP_API void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes);
 /* Limits the memory that zkp_key_prepare() allocates. The cache that it makes takes at most half of
  * this size. The default, 0, means 4 GiB. */

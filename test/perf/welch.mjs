@@ -18,4 +18,8 @@ function testsOf(pair) {
 }
 
 /** Returns the largest t between any two lists of times. @param {number[][]} lists */
-export const largestT = (lists) => Math.max(...lists.flatMap((one, i) => lists.slice(0, i).flatMap((other) => testsOf([one, other]))));
+export function largestT(lists) {
+  if (lists.length < 2 || lists.some((times) => times.length < MIN_TIMES))
+    throw new Error(`want two inputs, and ${MIN_TIMES} runs of each`);
+  return Math.max(...lists.flatMap((one, i) => lists.slice(0, i).flatMap((other) => testsOf([one, other]))));
+}

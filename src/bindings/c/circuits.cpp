@@ -35,9 +35,11 @@ Loaded<zkp_program> load_program(HeldFile file, const zkp_job* job) {
   // For `fastest`, unrolling starts with the second witness, because a single one gains nothing.
   ZKP_TRY(auto program,
           prover::engine::read_program(
-              file.bytes(), {.limits = job == nullptr ? prover::circom::Limits{} : job->limits,
-                             .background = background.get(),
-                             .unroll_after = 2}));
+              file.bytes(),
+              {.limits = job == nullptr ? prover::circom::Limits{} : job->limits,
+               .background = background.get(),
+               .unroll_after = 2,
+               .max_unrolling_bytes = job == nullptr ? std::nullopt : job->max_unrolling_bytes}));
   auto handle = std::make_unique<zkp_program>();
   handle->background = std::move(background);
   handle->program = std::move(program);

@@ -72,7 +72,7 @@ zkp_error* zkp_js_timing_warning(const zkp_program* program, const zkp_job* job,
     ZKP_TRY(const auto context, job_of(job));
     const zkp::base::Status uniform = program->program->make_uniform(context.stop);
     if (uniform.ok()) return std::string();
-    if (uniform.error().code == zkp::base::ErrorCode::cancelled) return uniform.error();
+    if (uniform.error().code != zkp::base::ErrorCode::failed_precondition) return uniform.error();
     return uniform.error().message;
   });
 }

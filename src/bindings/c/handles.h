@@ -29,6 +29,7 @@ struct zkp_buffer {
 struct zkp_job {
   unsigned threads = 0;
   zkp::prover::circom::Limits limits = {};
+  std::optional<std::uint64_t> max_unrolling_bytes = {};
   std::uint64_t preparation_memory_bytes = 0;  // Zero selects the default.
   std::optional<zkp::prover::Timing> timing = {};
   std::optional<bool> reduce_inputs = {};

@@ -49,6 +49,8 @@ void zkp_job_set_witness_memory(zkp_job* job, uint64_t size_bytes) {
   const std::uint64_t max_bytes = zkp::prover::circom::Limits{}.memory_bytes;
   if (job == nullptr) return;
   job->limits.memory_bytes = size_bytes == 0 ? max_bytes : std::min(size_bytes, max_bytes);
+  job->max_unrolling_bytes =
+      size_bytes == 0 ? std::nullopt : std::optional(job->limits.memory_bytes);
 }
 
 void zkp_job_set_preparation_memory(zkp_job* job, uint64_t size_bytes) {

@@ -22,7 +22,7 @@ void warn_if_time_varies(const zkp_program& program, const zkp_job* job,
   const bool is_heard = job != nullptr && job->warning != nullptr;
   if (!is_heard || program.has_warned || !prover::plan_work(context.timing).is_uniform) return;
   const base::Status uniform = program.program->make_uniform(context.stop);
-  if (uniform.ok() || uniform.error().code == base::ErrorCode::cancelled) return;
+  if (uniform.ok() || uniform.error().code != base::ErrorCode::failed_precondition) return;
   if (!program.has_warned.exchange(true)) warn(job, uniform.error().message);
 }
 
@@ -67,7 +67,7 @@ zkp_error* zkp_program_make_uniform(zkp_program* program, const zkp_job* job) {
     program->timing = zkp::prover::Timing::uniform;
     ZKP_TRY(const auto context, job_of(job));
     zkp::base::Status uniform = program->program->make_uniform(context.stop);
-    if (!uniform.ok() && uniform.error().code != zkp::base::ErrorCode::cancelled) {
+    if (!uniform.ok() && uniform.error().code == zkp::base::ErrorCode::failed_precondition) {
       program->has_warned = true;
     }
     return uniform;

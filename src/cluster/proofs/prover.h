@@ -157,8 +157,7 @@ class Prover {
                               const std::stop_token& /*stop*/) const {
     return base::Error{base::ErrorCode::failed_precondition, "this prover unrolls no programs"};
   }
-  // Unrolls a program for uniform proofs, within the memory of one witness. Fails with cancelled, or
-  // with a warning that its time can depend on the inputs. The program then works all the same.
+  // Unrolls a program for uniform proofs. Fails like WitnessProgram::make_uniform().
   virtual base::Status make_uniform(const LoadedFile& /*program*/,
                                     const std::stop_token& /*stop*/) const {
     return {};

@@ -72,7 +72,10 @@ class Proving {
       return "the time of a built-in circuit's witness can reveal its inputs";
     const base::Status uniform =
         program_ ? bench_.ports.prover.make_uniform(*program_, job.stop) : base::Status();
-    return uniform.ok() ? "" : uniform.error().message;
+    if (uniform.ok()) return "";
+    if (uniform.error().code == base::ErrorCode::failed_precondition)
+      return uniform.error().message;
+    return "the worker could not find out whether the time of the witness can reveal its inputs";
   }
 
  private:

@@ -28,7 +28,7 @@ struct ProgramUnroller::Program {
   const proofs::LoadedFileRef file;
   bool is_saved = false;  // It is also set if saving has failed.
   bool has_job = false;
-  bool is_unrolling = false, was_unrolled = false;  // The latter is also set after a failure.
+  bool is_unrolling = false, was_unrolled = false;  // The latter is also set after a warning.
   // After a job has had to give its memory to proofs, the next one waits for ever more proofs.
   std::uint64_t proofs_left = 0, proofs_between_tries = 1;
   std::stop_source stop = {};  // It stops the latest job.
@@ -90,32 +90,63 @@ base::Status ProgramUnroller::unroll(const std::string& digest, const std::strin
   if (program->was_unrolled) return {};
   program->is_unrolling = true;
   lock.unlock();
-  base::Status made =
-      catch_bad_alloc([&] { return unroll_in_growing_memory(*program->file, stop); });
-  release_freed_memory();
-  const bool is_cancelled = !made.ok() && made.error().code == base::ErrorCode::cancelled;
-  if (!made.ok() && !is_cancelled) base::log_warning("In {}, {}", circuit, made.error().message);
+  const base::Status made = unroll_in_growing_memory(*program->file, stop);
+  const bool is_warning = !made.ok() && made.error().code == base::ErrorCode::failed_precondition;
+  if (is_warning) base::log_warning("In {}, {}", circuit, made.error().message);
   lock.lock();
   program->is_unrolling = false;
-  program->was_unrolled = !is_cancelled;
+  program->was_unrolled = made.ok() || is_warning;
   unrolling_ended_.notify_all();
-  return is_cancelled ? made : base::Status();
+  return is_warning ? base::Status() : made;
 }
 
 // The last try is that of make_uniform(), which otherwise only judges the steps.
 base::Status ProgramUnroller::unroll_in_growing_memory(const proofs::LoadedFile& file,
-                                                       const std::stop_token& stop) const {
+                                                       const std::stop_token& stop) {
   for (std::uint64_t divisor = kFirstDivisor;; divisor /= kGrowthOfTries) {
     const std::uint64_t bytes = deps_.memory.max_bytes() / divisor;
+    bool needs_more = false;
+    const base::Status made = with_memory(bytes, file, stop, [&]() -> base::Status {
+      if (divisor > kLastDivisor) {
+        const base::Status tried = deps_.prover.unroll(file, bytes, stop);
+        const auto has = [&](base::ErrorCode code) {
+          return !tried.ok() && tried.error().code == code;
+        };
+        needs_more = has(base::ErrorCode::too_large);
+        if (needs_more || has(base::ErrorCode::cancelled)) return tried;
+        if (has(base::ErrorCode::deadline_exceeded))
+          return tried.error().with(base::Reason::program_failed, base::Subject::wasm);
+      }
+      return deps_.prover.make_uniform(file, stop);
+    });
+    if (!needs_more) return made;
+  }
+}
+
+// The unrollings of all slots together stay within 5/8 of the worker's memory. So the largest try
+// leaves room for the first tries of other programs.
+base::Status ProgramUnroller::with_memory(std::uint64_t bytes, const proofs::LoadedFile& file,
+                                          const std::stop_token& stop,
+                                          base::FunctionRef<base::Status()> work) {
+  const std::uint64_t max_bytes = deps_.memory.max_bytes() / 8 * 5;
+  const auto has_room = [&] {
+    return unrolling_bytes_ == 0 || unrolling_bytes_ + bytes <= max_bytes;
+  };
+  std::unique_lock lock(mutex_);
+  if (!unrolling_ended_.wait(lock, stop, has_room))
+    return base::Error{base::ErrorCode::cancelled, "cancelled"};
+  unrolling_bytes_ += bytes;
+  lock.unlock();
+  base::Status done = catch_bad_alloc([&] {
     const MemoryBudget::Reservation reservation(deps_.memory, bytes + 2 * file.running_bytes());
     deps_.trim_memory();
-    if (divisor > kLastDivisor) {
-      const base::Status tried = deps_.prover.unroll(file, bytes, stop);
-      if (!tried.ok() && tried.error().code == base::ErrorCode::too_large) continue;
-      if (!tried.ok() && tried.error().code == base::ErrorCode::cancelled) return tried;
-    }
-    return deps_.prover.make_uniform(file, stop);
-  }
+    return work();
+  });
+  release_freed_memory();
+  lock.lock();
+  unrolling_bytes_ -= bytes;
+  unrolling_ended_.notify_all();
+  return done;
 }
 
 void ProgramUnroller::run(Program& program, const User& user, const std::stop_token& shutdown) {

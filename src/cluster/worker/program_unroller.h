@@ -7,6 +7,7 @@
 #include <stop_token>
 #include <string>
 
+#include "base/function_ref.h"
 #include "cluster/worker/background_work.h"
 
 namespace zkp::cluster::worker {
@@ -24,7 +25,7 @@ class ProgramUnroller {
   // Unregisters a program that is evicted from memory, and stops saving it.
   void drop(const std::string& digest);
   // Unrolls a program on this thread, or waits for the thread that does so. It logs a warning once
-  // if the program's time can depend on the inputs. The only error is `cancelled`.
+  // if the program's time can depend on the inputs. After an error, the next call tries again.
   base::Status unroll(const std::string& digest, const std::string& circuit,
                       const std::stop_token& stop);
 
@@ -39,7 +40,9 @@ class ProgramUnroller {
   struct Program;
 
   base::Status unroll_in_growing_memory(const proofs::LoadedFile& file,
-                                        const std::stop_token& stop) const;
+                                        const std::stop_token& stop);
+  base::Status with_memory(std::uint64_t bytes, const proofs::LoadedFile& file,
+                           const std::stop_token& stop, base::FunctionRef<base::Status()> work);
   void run(Program& program, const User& user, const std::stop_token& shutdown);
   void save(const Program& program, const User& user, const std::stop_source& stop) const;
 
@@ -47,7 +50,8 @@ class ProgramUnroller {
   std::mutex mutex_;
   std::condition_variable_any unrolling_ended_;
   std::map<std::string, std::shared_ptr<Program>> programs_;  // The map's key is the digest.
-  FairJobs jobs_;  // Its thread uses all other members, so it comes last.
+  std::uint64_t unrolling_bytes_ = 0;  // The memory of the tries that are running.
+  FairJobs jobs_;                      // Its thread uses all other members, so it comes last.
 };
 
 }  // namespace zkp::cluster::worker

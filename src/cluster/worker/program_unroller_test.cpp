@@ -65,7 +65,15 @@ class SizeProver final : public proofs::Prover {
   }
   base::Status make_uniform(const proofs::LoadedFile& program,
                             const std::stop_token& stop) const override {
-    return unroll(program, kMemoryBytes / 2, stop);
+    if (of(program).mode == ProgramMode::interpreted) {
+      most_large_tries = std::max<int>(most_large_tries, ++large_tries);
+      while (keeps_large_running) std::this_thread::yield();
+      --large_tries;
+      if (is_too_slow) return base::Error{base::ErrorCode::deadline_exceeded, "too slow"};
+    }
+    const base::Status made = unroll(program, kMemoryBytes / 2, stop);
+    if (made.ok() || made.error().code != base::ErrorCode::too_large) return made;
+    return base::Error{base::ErrorCode::failed_precondition, "its time varies"};
   }
   [[nodiscard]] base::Bytes export_unrolled(const proofs::LoadedFile&) const override {
     spend_cpu_time(std::chrono::milliseconds(2));
@@ -77,9 +85,9 @@ class SizeProver final : public proofs::Prover {
     return {};
   }
 
-  std::atomic<bool> keeps_running = false;
+  std::atomic<bool> keeps_running = false, keeps_large_running = false, is_too_slow = false;
   std::atomic<std::uint64_t> needed_bytes = 0;
-  mutable std::atomic<int> alive = 0, tries = 0;
+  mutable std::atomic<int> alive = 0, tries = 0, large_tries = 0, most_large_tries = 0;
 };
 
 class ProgramUnrollerTest : public testing::Test {
@@ -177,6 +185,35 @@ TEST_F(ProgramUnrollerTest, AProgramThatIsTooLargeIsTriedForOneProofOnly) {
   EXPECT_EQ(program().mode, ProgramMode::interpreted);
   EXPECT_EQ(program().mode, ProgramMode::interpreted);
   EXPECT_EQ(prover.tries, 3);
+}
+
+TEST_F(ProgramUnrollerTest, AnUnrollingThatTakesTooLongFailsItsTaskAndIsTriedAgain) {
+  prover.needed_bytes = kMemoryBytes / 2;
+  prover.is_too_slow = true;
+  const auto failed = cache->get(FileKind::program, digest_of(0), {}, sources());
+  ASSERT_FALSE(failed.ok());
+  EXPECT_EQ(failed.error().code, base::ErrorCode::deadline_exceeded);
+  prover.is_too_slow = false;
+  EXPECT_EQ(program().mode, ProgramMode::unrolled);
+}
+
+TEST_F(ProgramUnrollerTest, OnlyOneProgramAtATimeGetsHalfOfTheMemory) {
+  const std::string first = digest_of(0), second = digest_of(1);
+  const KeyPreparer::Sources of_task = sources();
+  const auto load = [&](const std::string& digest) {
+    EXPECT_TRUE(cache->get(FileKind::program, digest, {}, of_task).ok());
+  };
+  prover.needed_bytes = kMemoryBytes / 2;
+  prover.keeps_large_running = true;
+  std::jthread running(load, first);
+  EXPECT_TRUE(base::eventually([&] { return prover.large_tries == 1; }));
+  std::jthread waiting(load, second);
+  EXPECT_TRUE(base::eventually([&] { return prover.tries == 4; }));  // Both small tries have run.
+  EXPECT_EQ(prover.large_tries, 1);
+  prover.keeps_large_running = false;
+  running.join();
+  waiting.join();
+  EXPECT_EQ(prover.most_large_tries, 1);
 }
 
 TEST_F(ProgramUnrollerTest, SlotsWaitForOneUnrollingAndTakeOverIfItsTaskIsCancelled) {

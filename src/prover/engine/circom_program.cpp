@@ -66,9 +66,7 @@ struct CircomProgram::State {
         options(std::move(new_options)) {}
 
   [[nodiscard]] std::uint64_t unrolling_bytes() const {
-    if (options.max_unrolling_bytes) return *options.max_unrolling_bytes;
-    const bool is_lowered = options.limits.memory_bytes < circom::Limits{}.memory_bytes;
-    return is_lowered ? options.limits.memory_bytes : base::usable_resources().memory_bytes / 2;
+    return options.max_unrolling_bytes.value_or(base::usable_resources().memory_bytes / 2);
   }
 
   const Curve& curve;
@@ -174,7 +172,7 @@ base::Status CircomProgram::make_uniform(const std::stop_token& stop) const {
   };
   if (base::Status unrolled = unroll_for_uniform_time(true, state_->options.limits.time, stop);
       !unrolled.ok()) {
-    if (unrolled.error().code == base::ErrorCode::cancelled) return unrolled;
+    if (is_transient(unrolled.error())) return with_reason_and_subject(unrolled.error());
     const bool names_cause = unrolled.error().code == base::ErrorCode::failed_precondition;
     return warning((names_cause ? "" : "it cannot be unrolled: ") + unrolled.error().message);
   }

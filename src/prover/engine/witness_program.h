@@ -28,8 +28,7 @@ class WitnessProgram {
     unsigned unroll_after = 1;
     // An optional callback, which that thread calls if the program cannot be unrolled.
     std::function<void(const base::Error& reason)> on_not_unrolled = {};
-    // The memory for unrolling. By default, it is that of `limits` if the caller has lowered it, and
-    // otherwise half of the memory that the process may use.
+    // The memory for unrolling. By default, it is half of what the process may use.
     std::optional<std::uint64_t> max_unrolling_bytes = {};
     // If the file is a graph, this may be its export_own_steps(), so that it need not be compiled.
     base::ByteView steps_of_graph = {};
@@ -63,9 +62,9 @@ class WitnessProgram {
 
   // Unrolls the program on this thread, as uniform timing needs it, unless that was tried before.
   // Fails with failed_precondition and a warning for the user if its time can still depend on the
-  // inputs. The program then works all the same, unless the machine was out of memory. The only
-  // other error is cancelled. Steps from a cache suffice until calculate_witness() needs others, so
-  // ask again after that.
+  // inputs. The program then works all the same. If it is cancelled, or lacks time or the machine's
+  // memory, it fails like calculate(). Steps from a cache suffice until calculate_witness() needs
+  // others, so ask again after that.
   virtual base::Status make_uniform(const std::stop_token& stop) const = 0;
   // Returns the ranges that the wires have for all inputs, or null if the program is not unrolled.
   [[nodiscard]] virtual std::shared_ptr<const WireRanges> ranges() const = 0;

@@ -16,6 +16,8 @@ export function explainTimingRefusal(error: unknown): unknown {
   return new ZkpError(code, message, { ...error, cause: error });
 }
 
+/** The tasks of a batch come without the cause. */
+const WITHOUT_CAUSE = "the time of the witness program can reveal its inputs; for a .wasm, `zkp wtns calculate` names the template";
 const circuitsWarnedOf = new Set<string>();
 
 /** Warns once for each version of a circuit. */
@@ -25,6 +27,6 @@ export function warnIfTimeVaries(
 ): void {
   if (!task.witness_time_varies || circuitsWarnedOf.has(task.circuit)) return;
   circuitsWarnedOf.add(task.circuit);
-  const warning = task.witness_time_warning ?? "the time of the witness program can reveal its inputs";
+  const warning = task.witness_time_warning ?? WITHOUT_CAUSE;
   (options.onWarning ?? warnOnce)(`${task.circuit}: ${warning}`);
 }

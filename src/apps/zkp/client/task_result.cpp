@@ -107,7 +107,9 @@ void warn_if_time_varies(const cli::Json& task) {
   if (!cli::flag_at(task, "witness_time_varies")) return;
   const std::string warning = cli::text_at(task, "witness_time_warning");
   cli::warn({cli::text_at(task, "circuit"),
-             warning.empty() ? "the time of its witness can depend on the inputs" : warning});
+             warning.empty()
+                 ? "the time of its witness can depend on the inputs; `zkp proof status` says why"
+                 : warning});
 }
 
 base::Status take_result(const cluster::client::ApiClient& api, const std::string& task_id,

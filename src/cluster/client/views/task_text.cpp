@@ -56,10 +56,10 @@ void add_stages(const Json& task, Table& table) {
        {std::pair("Prepared key", "key_prepared"), {"References", "references_used"}}) {
     if (task.contains(name)) table.add_value(title, flag_at(task, name) ? "used" : "not used");
   }
-  table.add_value("Timing", text_at(task, "timing") +
-                                (flag_at(task, "witness_time_varies")
-                                     ? ", but the time of the witness can depend on the inputs"
-                                     : ""));
+  std::string warning = text_at(task, "witness_time_warning");
+  if (warning.empty() && flag_at(task, "witness_time_varies"))
+    warning = "the time of the witness can depend on the inputs";
+  table.add_value("Timing", text_at(task, "timing") + (warning.empty() ? "" : ", but " + warning));
 }
 
 }  // namespace

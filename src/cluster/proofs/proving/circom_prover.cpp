@@ -94,11 +94,11 @@ const char* why_reference_failed(const Error& error) {
 }
 
 // Returns null unless the task has a program that fits its key.
-std::unique_ptr<const engine::WitnessProgram> read_for_ranges(const systems::LoadedKey& key,
-                                                              const CacheTask& task,
-                                                              const circom::Limits& limits) {
+std::unique_ptr<const engine::WitnessProgram> read_for_ranges(
+    const systems::LoadedKey& key, const CacheTask& task,
+    const engine::WitnessProgram::Options& options) {
   if (!task.program) return nullptr;
-  auto program = engine::read_program(*task.program, {.limits = limits});
+  auto program = engine::read_program(*task.program, options);
   if (!program.ok() || !engine::check_one_circuit(key, **program).ok()) return nullptr;
   return *std::move(program);
 }
@@ -359,7 +359,10 @@ Result<base::SharedBytes> CircomProver::make_cache(const CacheTask& task,
         std::min(preparation.memory_bytes, references.size() * witness_bytes_of(key));
   }
   // A program that would take more than half of the memory is left out.
-  const auto program = read_for_ranges(key, task, options_.witness_limits);
+  const auto program =
+      read_for_ranges(key, task,
+                      {.limits = options_.witness_limits,
+                       .max_unrolling_bytes = options_.witness_limits.memory_bytes});
   const std::uint64_t program_bytes = program ? unrolling_bytes_of(*program) : 0;
   if (program_bytes <= preparation.memory_bytes / 2) {
     preparation.program = program.get();

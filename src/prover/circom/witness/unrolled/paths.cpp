@@ -18,7 +18,7 @@ constexpr std::uint64_t kStepsBetweenChecks = 1 << 16;
 }  // namespace
 
 Paths::Paths(Graph& graph, std::stop_token stop, std::size_t scale)
-    : graph_(graph), stop_(std::move(stop)), max_paths_(scale * kMaxPaths), paths_(2) {
+    : graph_(graph), stop_(std::move(stop)), scale_(scale), paths_(2) {
   paths_[kNever].impossible = true;
 }
 
@@ -26,7 +26,8 @@ bool Paths::count_work(std::uint64_t steps) const {
   steps_ += steps;
   if (steps_ >= next_check_) {
     next_check_ = steps_ + kStepsBetweenChecks;
-    exhausted_ |= steps_ > kMaxSteps || implied_.size() + disjoint_.size() > kMaxAnswers ||
+    exhausted_ |= steps_ > scale_ * kMaxSteps ||
+                  implied_.size() + disjoint_.size() > scale_ * kMaxAnswers ||
                   stop_.stop_requested();
   }
   return !exhausted_;
@@ -40,7 +41,7 @@ std::pair<PathId, PathId> Paths::split(PathId path, NodeId condition) {
   }
   const auto half = static_cast<PathId>(paths_.size());
   const std::uint32_t depth = paths_[path].depth + 1;
-  exhausted_ |= depth > kMaxConditions || paths_.size() > max_paths_;
+  exhausted_ |= depth > kMaxConditions || paths_.size() > scale_ * kMaxPaths;
   paths_.push_back({.parent = path, .condition = condition, .parts = {}, .depth = depth});
   paths_.push_back({.parent = path, .condition = condition, .parts = {}, .depth = depth});
   return {half, half + 1};
@@ -91,7 +92,7 @@ PathId Paths::join(PathId a, PathId b) {
   std::uint32_t depth = 0;
   for (const PathId part : parts) depth = std::max(depth, paths_[part].depth);
   part_count_ += parts.size();
-  exhausted_ |= part_count_ > kMaxParts || paths_.size() > max_paths_;
+  exhausted_ |= part_count_ > scale_ * kMaxParts || paths_.size() > scale_ * kMaxPaths;
   const auto joined = static_cast<PathId>(paths_.size());
   paths_.push_back({.parts = std::move(parts), .depth = depth + 1});
   paths_.emplace_back();  // This padding keeps the first half of each split at an even id.

@@ -20,7 +20,7 @@ class Paths {
  public:
   static constexpr PathId kAlways = 0;  // This path contains all inputs.
 
-  // `scale` multiplies the number of paths that there may be.
+  // `scale` multiplies the limits of paths and of work.
   Paths(Graph& graph, std::stop_token stop, std::size_t scale = 1);
 
   // Returns whether comparisons took too long, there are too many paths, or a stop was requested.
@@ -67,7 +67,7 @@ class Paths {
 
   Graph& graph_;
   const std::stop_token stop_;
-  const std::size_t max_paths_;
+  const std::size_t scale_;
   std::vector<Path> paths_;
   // Cached results for joined paths. Without them, nested joins would take exponential time.
   using Answers = std::unordered_map<std::uint64_t, bool>;

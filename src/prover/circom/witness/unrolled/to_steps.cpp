@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <unordered_map>
 #include <utility>
 
@@ -210,8 +211,9 @@ class Emitter {
     return kConstant | static_cast<std::uint32_t>(found->second);
   }
   std::uint32_t wide_constant(const Uint256& value) {
-    steps_.wide_constants.push_back(value);
-    return kConstant | static_cast<std::uint32_t>(steps_.wide_constants.size() - 1);
+    const auto [found, is_new] = wide_constants_.try_emplace(value, wide_constants_.size());
+    if (is_new) steps_.wide_constants.push_back(value);
+    return kConstant | static_cast<std::uint32_t>(found->second);
   }
 
   // Each function below returns the place of a node's value in one form, converting it if needed.
@@ -509,6 +511,7 @@ class Emitter {
   std::vector<NodeId> ends_;  // The nodes that are written, and then those that are checked.
   PlaceAllocator small_, wide_;
   std::unordered_map<std::int64_t, std::size_t> small_constants_;
+  std::map<Uint256, std::size_t> wide_constants_;
   std::uint32_t input_count_ = 0;
   Steps steps_;
   const std::uint32_t wide_zero_ = wide_constant({});

@@ -49,7 +49,7 @@ struct UnrollLimits {
                 std::min<std::uint64_t>(size_bytes / kNodeBytes, kMaxNodes)),
             .stop = std::move(stop)};
   }
-  // The limits of all other work grow by this factor, so that only the memory limits a large circuit.
+  // The limits of all other work grow by this factor, as large circuits need it.
   [[nodiscard]] std::size_t scale() const { return std::max<std::size_t>(1, nodes / kUsualNodes); }
 };
 
