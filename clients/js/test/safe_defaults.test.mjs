@@ -158,6 +158,20 @@ test("fullProve on a server uses the caller's program if the server has another"
   ]);
 });
 
+test("fullProve on a server registers the caller's program if another one has failed its trial", async (t) => {
+  const rejected = { circuit: "vote@1", program_digest: digestOf("another program"), status: "rejected" };
+  const registered = { circuit: "vote@2", program_digest: digestOf(readFileSync(product.wasm)), status: "trial" };
+  const server = await startServer(({ method, url }) => ({
+    body: method === "POST" ? completed : url.includes("sha256") ? rejected : registered,
+  }));
+  t.after(server.stop);
+  t.after(() => zkp.configure({}));
+  zkp.configure({ url: server.url });
+  await zkp.groth16.fullProve({ x: 5, y: 7 }, product.wasm, zkey);
+  assert.equal(server.requests.filter(({ method }) => method === "PUT").length, 1);
+  assert.match(server.requests.at(-1).body, /vote@2.*"inputs"|"inputs".*vote@2/s);
+});
+
 for (const [way, PATH] of [
   ["the program flock", process.env.PATH],
   ["a name", ""],

@@ -168,16 +168,17 @@ export class Client {
   }
 
   /**
-   * Returns the version that a name or the SHA-256 of a key refers to, and the SHA-256 of its witness program. Returns
-   * undefined for a token, which may not ask.
+   * Returns the version that a name or the SHA-256 of a key refers to, the SHA-256 of its witness program, and whether it
+   * has failed its trial. Returns undefined for a token, which may not ask.
    */
-  async programOf(circuit: string, signal?: AbortSignal): Promise<{ circuit: string; digest: string } | undefined> {
+  async programOf(circuit: string, signal?: AbortSignal): Promise<{ circuit: string; digest: string; isRejected: boolean } | undefined> {
     if (await this.gateway.hasToken()) return undefined;
-    type Answer = { circuit: string; program_digest?: string };
+    type Answer = { circuit: string; program_digest?: string; status?: string };
     const answer = await this.gateway.call<Answer>(circuitPath(circuit), { signal }).catch((error: ZkpError) => {
       if (error.code !== "permission_denied") throw error;
     });
-    return answer?.program_digest ? { circuit: answer.circuit, digest: answer.program_digest } : undefined;
+    if (!answer?.program_digest) return undefined;
+    return { circuit: answer.circuit, digest: answer.program_digest, isRejected: answer.status === "rejected" };
   }
 
   /** Returns the timing of a circuit's proofs, or undefined while a built-in circuit has no key. */

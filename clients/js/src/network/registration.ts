@@ -76,7 +76,12 @@ export async function withCircuit<Proof>(
   const { digest } = await describeKey(files.zkey);
   const compareAndProve = async (name: string) => {
     const known = files.wasm && (await client.programOf(name, options.signal));
-    return known ? prove(known.circuit, known.digest !== (await reading("wasm", digestOf(files.wasm!)))) : prove(name, false);
+    if (!known) return prove(name, false);
+    const hasOtherProgram = known.digest !== (await reading("wasm", digestOf(files.wasm!)));
+    // An earlier call with a wrong program must not block this one.
+    if (known.isRejected && hasOtherProgram)
+      throw new ZkpError("not_found", `${known.circuit} has this key with a program that does not fit`);
+    return prove(known.circuit, hasOtherProgram);
   };
   try {
     return await compareAndProve(digest);

@@ -141,6 +141,22 @@ TEST(Unroll, CanBeCancelledAndLimited) {
   EXPECT_EQ(program.unroll({}, {.instructions = 1000}).error().code, ErrorCode::too_large);
 }
 
+// A verdict is kept for all callers, so one who cancels would take their uniform time away.
+TEST(Unroll, ACancellationIsNoVerdictOnTheProgram) {
+  std::stop_source stop;
+  stop.request_stop();
+  const std::pair<const char*, std::vector<Signal>> cases[] = {
+      {"operators.wasm", signals_of(pair_of({}, {}))},
+      {"weigh.wasm", signals_of(weighed())},
+      {"choose-0.5.46.wasm", signals_of(weighed())}};
+  for (const auto& [file, inputs] : cases) {
+    const Program program = Program::read(test_file(file)).value();
+    const base::Status unrolled = program.unroll(inputs, {.stop = stop.get_token()});
+    ASSERT_FALSE(unrolled.ok()) << file;
+    EXPECT_EQ(unrolled.error().code, ErrorCode::cancelled) << file << unrolled.error().message;
+  }
+}
+
 TEST(Steps, SizesOfInputsCannotOverflow) {
   Steps steps{.inputs = {{.name_hash = 1, .size = 5}}, .wide_places = 5};
   EXPECT_TRUE(steps.is_valid());

@@ -103,7 +103,10 @@ export class WasmProver implements NativeProver {
     }).catch((error: ZkpError) => {
       // The caller has given no witness, so its program or its inputs are at fault.
       const isProgramFault = error?.reason === "mismatch" || error?.reason === "unsupported_curve";
-      if (error?.subject === "wtns") Reflect.set(error, "subject", isProgramFault ? "wasm" : "inputs");
+      if (error?.subject !== "wtns") throw error;
+      Reflect.set(error, "subject", isProgramFault ? "wasm" : "inputs");
+      if (error.reason === "unsatisfied")
+        error.message += ". The key may be damaged or of another circuit, or the witness program checks no assertions";
       throw error;
     });
   }

@@ -60,6 +60,15 @@ class Unroller {
     return std::move(unrolled_);
   }
 
+  // Returns the real cause of an error of run(). Exhausted paths give meaningless answers, which
+  // must not become a verdict on the program.
+  Error cause_of(const Error& error) {
+    if (error.code != ErrorCode::failed_precondition) return error;
+    if (paths_.is_exhausted()) return check_limits().error();
+    return cannot_unroll(error.message + place_in_source());
+  }
+
+ private:
   // Returns the words that say which part of the circuit's source is running.
   [[nodiscard]] std::string place_in_source() const {
     std::string place;
@@ -72,7 +81,6 @@ class Unroller {
                        place);
   }
 
- private:
   // A path that will continue at the instruction `position`.
   struct SuspendedPath {
     std::uint32_t position;
@@ -710,8 +718,8 @@ base::Result<Unrolled> unroll(const Image& image, std::span<const Signal> inputs
   ZKP_TRY(base::Pages memory, reserve_memory(image));
   Unroller unroller(image, limits, std::move(memory));
   auto unrolled = unroller.run(inputs);
-  if (unrolled.ok() || unrolled.error().code != ErrorCode::failed_precondition) return unrolled;
-  return cannot_unroll(unrolled.error().message + unroller.place_in_source());
+  if (unrolled.ok()) return unrolled;
+  return unroller.cause_of(unrolled.error());
 }
 
 }  // namespace zkp::prover::circom::witness::inline ZKP_CURVE
