@@ -105,7 +105,7 @@ struct Facts {
 
 constexpr std::string_view kUseJson =
     "`zkp groth16 verify` reads the proofs and signals of arkworks and gnark as they write them, "
-    "and all else needs snarkjs' JSON";
+    "and with --for the files of `zkp export`. All else needs snarkjs' JSON";
 constexpr std::string_view kConvertKey =
     "`zkp zkey export verificationkey` converts it to JSON, unless it is damaged or of bellman";
 constexpr std::string_view kUseGnark =
@@ -158,6 +158,8 @@ constexpr auto kFacts = std::to_array<Facts>({
      "`zkp groth16 verify` reads it, unless it is of PLONK"},
     {Kind::gnark_constraints, "a constraint system of gnark", Subject::none, kUseGnark},
     {Kind::gnark_witness, "a witness of gnark", Subject::none, kUseGnark},
+    {Kind::gnark_powers, "powers of tau of gnark's mpcsetup (.ph1)", Subject::none,
+     "only gnark reads them, and a setup here needs a .ptau"},
     {Kind::bellman_parameters, "Bellman parameters (.mpcparams)", Subject::mpcparams,
      "`zkp zkey import bellman` adds their contributions to a .zkey"},
     {Kind::circom_data, "the data of circom's C++ witness program (.dat)", Subject::none,
@@ -294,6 +296,17 @@ bool is_gnark_constraints(ByteView file) {
   return file[0] >> 5 == 5 && base::as_text(file).substr(1).starts_with("dLogs");
 }
 
+// Three proofs of knowledge precede the size n of the domain, and n points in G2 and 4 n in G1. Before
+// version 0.12, they were longer, and the list of 2 n - 1 powers of tau followed them.
+bool is_gnark_powers(ByteView file, std::uint64_t g1) {
+  constexpr std::uint64_t kMaxRestBytes = 1024;
+  const std::uint64_t size = big_64(file, 9 * g1), older_size = (big_32(file, 12 * g1) + 1) / 2;
+  return std::ranges::any_of(std::array{size, older_size}, [&](std::uint64_t n) {
+    return n > 1 && n <= kMaxWires && std::has_single_bit(n) &&
+           file.size() - 6 * n * g1 < kMaxRestBytes;
+  });
+}
+
 // The numbers of public, secret and all values precede the values.
 bool is_gnark_witness(ByteView file) {
   const std::uint64_t count = big_32(file, 8);
@@ -383,6 +396,7 @@ Kind foreign_kind_of(ByteView file) {
   if (file.empty()) return Kind::unknown;
   if (is_gnark_constraints(file)) return Kind::gnark_constraints;
   if (is_gnark_witness(file)) return Kind::gnark_witness;
+  if (is_gnark_powers(file, 32) || is_gnark_powers(file, 48)) return Kind::gnark_powers;
   if (is_circom_data(file)) return Kind::circom_data;
   if (is_rust_witness_graph(file)) return Kind::rust_witness_graph;
   if (const Kind kind = gnark_kind_with_domain(file); kind != Kind::unknown) return kind;

@@ -49,6 +49,7 @@ enum class Kind : std::uint8_t {
   gnark_proof,
   gnark_constraints,
   gnark_witness,
+  gnark_powers,
   bellman_parameters,
   circom_data,
   rust_witness_graph,

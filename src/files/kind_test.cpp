@@ -1,5 +1,7 @@
 #include "files/kind.h"
 
+#include <bit>
+
 #include <gtest/gtest.h>
 
 #include "base/random.h"
@@ -32,6 +34,15 @@ TEST(ForeignKind, FindsTheMatrixOfAKeyAfterEmptyRowsAndWithAnyCoefficients) {
   for (std::uint64_t row = kEmptyRows; row < kRows; ++row)
     words.insert(words.end(), {1, 0, 1, 0, 0, row});
   EXPECT_EQ(kind_of(words_of(words)), Kind::arkworks_proving_key);
+}
+
+TEST(ForeignKind, KnowsGnarksPowersByTheirSize) {
+  base::Bytes file(265 + 192 * 16);
+  base::SeededRandom(1).fill(file);
+  base::store_le(&file[288], std::byteswap(std::uint64_t{16}));
+  EXPECT_EQ(kind_of(file), Kind::gnark_powers);
+  file.resize(file.size() / 2);
+  EXPECT_EQ(kind_of(file), Kind::unknown);
 }
 
 TEST(ForeignKind, DoesNotTakeSmallNumbersForAKey) {

@@ -81,4 +81,14 @@ base::Status convert_to_utf8(base::ByteView file, const Sink& sink) {
   return convert<char>(file, *encoding, sink);
 }
 
+base::Result<base::SecretBytes> to_utf8(base::ByteView file) {
+  if (!is_encoded_text(file)) return base::SecretBytes::copy_of(file);
+  base::GrowingSecret<std::uint8_t> text;
+  ZKP_CHECK(convert_to_utf8(file, [&](base::ByteView piece) {
+    text.append(piece);
+    return base::Status();
+  }));
+  return text.take();
+}
+
 }  // namespace zkp::files

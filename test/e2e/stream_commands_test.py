@@ -83,6 +83,7 @@ def test_a_cursor_file_gives_each_result_once(zkp, prove, label, tmp_path):
     command = ["results", label, "--json", "--from", "now", "--cursor-file", tmp_path / "cursor"]
     earlier = prove()["task_id"]
     assert zkp(*command) == ""
+    (tmp_path / "cursor").write_text((tmp_path / "cursor").read_text().strip() + " \r\n", encoding="utf-16")
     tasks = [prove()["task_id"] for _ in range(2)]
     text = zkp(*command)
     assert (streamed(text), zkp(*command)) == (tasks, "")

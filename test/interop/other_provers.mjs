@@ -73,6 +73,23 @@ async function checkProofs(curve) {
     }
     zkpOk("export", "--for=sui", "--output", file(`sui_${curve}`), ...sets[0], "--allow-insecure-setup");
     assert.deepEqual(readFileSync(file(`sui_${curve}/proof.bin`)), readFileSync(data("arkworks/own.proof")));
+    zkpOk("groth16", "verify", ...["verification_key", "public", "proof"].map((name) => file(`sui_${curve}/${name}.bin`)));
+    const folder = file(`stellar_${curve}`);
+    const exported = saved(
+      "stellar.json",
+      zkpOk("export", "--for=stellar", "--counts", "--output", folder, ...sets[0], "--allow-insecure-setup"),
+    );
+    const parts = ["verification_key", "public", "proof"].map((name) => `${folder}/${name}.bin`);
+    zkpOk("groth16", "verify", "--for=stellar,counts", ...parts);
+    zkpOk("groth16", "verify", "--for=stellar,counts", exported, exported, exported);
+    zkpRefuses(/--for/, "groth16", "verify", ...parts);
+    zkpRefuses(/invalid proof/, "groth16", "verify", "--for=stellar,counts,negate-a", ...parts);
+    const pieces = JSON.parse(zkpOk("export", "--for=zkverify", ...sets[0], "--allow-insecure-setup"));
+    const [{ alpha, beta, gamma, delta, ic }, { a, b, c }] = [pieces.verification_key, pieces.proof];
+    const key = saved("zkverify_key.json", { curve, alpha_g1: alpha, beta_g2: beta, gamma_g2: gamma, delta_g2: delta, gamma_abc_g1: ic });
+    zkpOk("groth16", "verify", key, sets[0][1], saved("zkverify_proof.json", { curve, proof: { a, b, c } }));
+    const both = saved("both.json", `{"proof": ${readFileSync(sets[4][2])}, "publicSignals": ["178"]}`);
+    zkpOk("groth16", "verify", sets[4][0], both, both);
   });
   await check(`${curve}: commitments, secret values and files in the wrong order are named`, () => {
     const verify = (...set) => ["groth16", "verify", ...set];
@@ -80,6 +97,7 @@ async function checkProofs(curve) {
     zkpRefuses(/committed\.proof: .*commitments/, ...verify(...sets[2].with(2, data("gnark/committed.proof"))));
     zkpRefuses(/committed\.vk: .*commitments/, "audit", data("gnark/committed.vk"));
     zkpRefuses(/product\.witness: .*secret values/, ...verify(...sets[2].with(1, data("gnark/product.witness"))));
+    zkpRefuses(/witness in gnark's JSON.* WriteTo/, ...verify(...sets[2].with(1, saved("named.json", { Product: 178 }))));
     zkpRefuses(/order of the files/, ...verify(...sets[0].toReversed()));
   });
 }

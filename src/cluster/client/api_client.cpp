@@ -13,7 +13,9 @@
 #include "base/os/system_random.h"
 #include "base/pause.h"
 #include "base/text/percent.h"
+#include "base/text/strings.h"
 #include "cli/output/table.h"
+#include "files/text_encoding.h"
 
 namespace zkp::cluster::client {
 namespace {
@@ -84,8 +86,8 @@ base::Result<std::string> read_key(const ApiOptions& options) {
   std::string key;
   if (!file.empty()) {
     ZKP_TRY(const auto content, base::read_secret_file(file));
-    key = base::to_string(content.reveal());
-    while (key.ends_with('\n') || key.ends_with('\r')) key.pop_back();
+    ZKP_TRY(const auto text, files::to_utf8(content.reveal()));
+    key = base::trimmed(base::as_text(text.reveal()));
   } else if (const char* const variable = std::getenv("ZKP_API_KEY");
              options.use_environment && variable != nullptr) {
     key = variable;

@@ -7,6 +7,7 @@
 #   constant_time  the tests with which Valgrind finds branches and addresses that depend on secrets
 zkp_module(prover/tools/chains PER_CURVE DEPS prover/engine)
 set_source_files_properties(chains/encoder_for.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # WebAssembly replaces it
+set_source_files_properties(chains/read_export.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # and its provers lack the other curve
 if(NOT ZKP_NETWORK AND NOT ZKP_ONLY_FILES)
   return()
 endif()

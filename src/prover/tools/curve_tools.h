@@ -41,6 +41,7 @@ class CurveTools {
   // These are the functions of the same names in systems/groth16/formats.
   [[nodiscard]] virtual std::optional<circom::ForeignFile> read_foreign_file(
       base::ByteView file) const = 0;
+  [[nodiscard]] virtual std::optional<std::string> read_bare_signals(base::ByteView file) const = 0;
   virtual base::Result<base::Bytes> import_arkworks_key(base::ByteView key,
                                                         std::optional<base::ByteView> r1cs,
                                                         const Job& job) const = 0;

@@ -10,7 +10,7 @@ const GROTH16 = "@zkey|first";
 const ANY_KEY = "@zkey|first|plonkZkey|fflonkZkey";
 const WASM = "@wasm|graph|rustGraph";
 const [OTHER_KEYS, OTHER_PROOFS] = ["exportedKey|gnarkKey|gnarkKeyJson", "exportedProof|gnarkProof|gnarkProofJson"];
-const verify = (system, key, proof) => `${system} verify @${key}|${OTHER_KEYS} @publicJson @${proof}|${OTHER_PROOFS}`;
+const verify = (system, key, proof) => `${system} verify @${key}|${OTHER_KEYS} @publicJson|exportedSignals @${proof}|${OTHER_PROOFS}`;
 const COMMANDS = [
   `groth16 prove ${GROTH16} @wtns OUT OUT2`,
   "plonk prove @plonkZkey @wtns OUT OUT2",
@@ -35,7 +35,7 @@ const COMMANDS = [
   `zkey beacon ${GROTH16} OUT 01 10`,
   `zkey prepare ${GROTH16} --output OUT --r1cs @r1cs --wasm ${WASM} --reference @wtns|inputJson`,
   ...["verificationkey", "solidityverifier"].map((command) => `zkey export ${command} ${ANY_KEY}|${OTHER_KEYS} OUT`),
-  `zkey export soliditycalldata @publicJson @proofJson|plonkProofJson|fflonkProofJson|${OTHER_PROOFS}`,
+  `zkey export soliditycalldata @publicJson|exportedSignals @proofJson|plonkProofJson|fflonkProofJson|${OTHER_PROOFS}`,
   "zkey bellman contribute CURVE @bellman OUT",
   `zkey import bellman ${GROTH16} @bellman OUT`,
   ...["contribute", "prepare phase2", "convert", "export challenge", "export json"].map((command) => `powersoftau ${command} @ptau OUT`),

@@ -10,11 +10,13 @@
 #include "apps/zkp/client/task_result.h"
 #include "apps/zkp/shared/commands.h"
 #include "base/os/file.h"
+#include "base/text/strings.h"
 #include "cli/output/report.h"
 #include "cli/output/table.h"
 #include "cli/output_files/output_files.h"
 #include "cluster/client/task_request.h"
 #include "cluster/client/views/views.h"
+#include "files/text_encoding.h"
 
 namespace zkp::apps {
 namespace {
@@ -34,7 +36,8 @@ base::Result<std::string> read_cursor_file(const std::string& path) {
   if (!text.ok() && text.error().code == base::ErrorCode::not_found) return std::string();
   if (!text.ok() && text.error().code != base::ErrorCode::too_large) return text.error();
   if (text.ok()) {
-    std::string cursor = text->substr(0, text->find_last_not_of("\r\n") + 1);
+    ZKP_TRY_FILE(const auto utf8, path, files::to_utf8(base::as_bytes(*text)));
+    std::string cursor(base::trimmed(base::as_text(utf8.reveal())));
     const auto is_plain = [](char c) { return c > ' ' && c <= '~' && c != '"'; };
     const bool is_api_key = cursor.starts_with("zkp_");
     if (std::ranges::all_of(cursor, is_plain) && !is_api_key) return cursor;

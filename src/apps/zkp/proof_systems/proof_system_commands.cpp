@@ -12,7 +12,9 @@
 #include "apps/zkp/shared/witness_files.h"
 #include "base/os/proof_memory.h"
 #include "prover/engine/one_shot/one_shot_key.h"
+#include "prover/tools/chains/decoder.h"
 #include "statement/canonical_signals.h"
+#include "statement/proof_systems.h"
 
 namespace zkp::apps {
 namespace {
@@ -203,13 +205,29 @@ void say_verdict(std::string_view system, ProofVerdict verdict) {
 
 struct VerifyArguments {
   std::string system, verification_key, public_signals = "public.json", proof = "proof.json";
+  std::string target;
   bool is_strict = false, allow_insecure_setup = false;
 };
 
+base::Result<std::string> read_exported(const std::string& target_name, const std::string& path,
+                                        base::Subject part, std::string_view key_json = {}) {
+  ZKP_TRY(const auto target, prover::tools::chains::target_named(target_name));
+  ZKP_TRY(const auto file, UserFile::open_packed(path, Kind::json));
+  return about_file(path, prover::tools::chains::read_export(target, part, file.bytes(), key_json));
+}
+
 // A file with both parts must be named twice. Otherwise a script that takes a stranger's signals
 // could be given such a file, and would go on to read other values than those that were verified.
-base::Result<statement::JsonProof> read_proof_files(const VerifyArguments& arguments) {
+base::Result<statement::JsonProof> read_proof_files(const VerifyArguments& arguments,
+                                                    std::string_view key_json) {
   const std::string& path = arguments.public_signals;
+  if (!arguments.target.empty()) {
+    ZKP_TRY(auto signals,
+            read_exported(arguments.target, path, base::Subject::public_signals, key_json));
+    ZKP_TRY(auto proof,
+            read_exported(arguments.target, arguments.proof, base::Subject::proof, key_json));
+    return statement::JsonProof{std::move(proof), std::move(signals)};
+  }
   ZKP_TRY(const std::string first, read_as_json(path, base::Subject::public_signals));
   ZKP_TRY_FILE(const auto both, path, find_proof(first));
   if (both && !both->public_signals_json.empty()) {
@@ -228,7 +246,10 @@ base::Result<statement::JsonProof> read_proof_files(const VerifyArguments& argum
 
 base::Status verify_files(const VerifyArguments& arguments, const cli::Environment& environment) {
   ZKP_TRY(const std::string key_json,
-          read_as_json(arguments.verification_key, base::Subject::verification_key));
+          arguments.target.empty()
+              ? read_as_json(arguments.verification_key, base::Subject::verification_key)
+              : read_exported(arguments.target, arguments.verification_key,
+                              base::Subject::verification_key));
   const engine::Curve& curve = engine::curve_of_json(key_json);
   const prover::systems::VerifierOptions job{
       .kernels = environment.kernels, .random = environment.random, .is_for_one_proof = true};
@@ -241,7 +262,7 @@ base::Status verify_files(const VerifyArguments& arguments, const cli::Environme
   ZKP_CHECK(require_safe_key(arguments.verification_key,
                              {.verification_key_json = key_json, .system = arguments.system},
                              prover::systems::KeyUse::verdict, arguments.allow_insecure_setup));
-  ZKP_TRY(const statement::JsonProof proof, read_proof_files(arguments));
+  ZKP_TRY(const statement::JsonProof proof, read_proof_files(arguments, key_json));
   if (arguments.is_strict) {
     const base::Status canonical = statement::check_canonical_signals(proof.public_signals_json);
     if (!canonical.ok()) {
@@ -316,6 +337,13 @@ void add_system_group(CLI::App& app, cli::Chosen& chosen, const SystemGroup& def
                                "Public signals (JSON)");
         cli::add_file_argument(command, "proof", arguments.proof,
                                "Proof (JSON). Name a file twice if it has both proof and signals");
+        if (arguments.system == statement::kGroth16) {
+          command
+              .add_option(
+                  "--for", arguments.target,
+                  "Read the files of `zkp export` for this target, such as solana or solana,keep-a")
+              ->type_name("TARGET");
+        }
         command.add_flag("--strict", arguments.is_strict,
                          "For proofs from others: take each signal only as a string of decimal "
                          "digits without leading zeros");

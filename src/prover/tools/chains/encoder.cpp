@@ -1,58 +1,14 @@
 #include "prover/tools/chains/encoder.h"
 
-#include <algorithm>
-
 #include "prover/engine/all_curves.h"
 #include "prover/engine/this_curve.h"
-#include "prover/math/points/point_sign.h"
 #include "prover/systems/groth16/formats/json.h"
+#include "prover/tools/chains/point_bytes.h"
 
 namespace zkp::prover::tools::chains::inline ZKP_CURVE {
 namespace {
 
 using base::Bytes;
-
-Bytes joined(Bytes first, const Bytes& second) {
-  first.insert(first.end(), second.begin(), second.end());
-  return first;
-}
-
-template <class Field>
-Bytes bytes_of_number(const Field& value, bool is_little_endian, std::uint8_t flags = 0) {
-  Bytes bytes(Field::kBytes);
-  value.to_bytes(std::span<std::uint8_t, Field::kBytes>(bytes));
-  bytes.back() |= flags;
-  if (!is_little_endian) std::ranges::reverse(bytes);
-  return bytes;
-}
-
-// The flags go into the unused bits of the most significant byte.
-Bytes bytes_of_coordinate(const math::Fq& value, Encoding encoding, std::uint8_t flags) {
-  return bytes_of_number(value, encoding.is_little_endian, flags);
-}
-Bytes bytes_of_coordinate(const math::Fq2& value, Encoding encoding, std::uint8_t flags) {
-  const Bytes real = bytes_of_coordinate(value.c0, encoding, 0);
-  const Bytes imaginary = bytes_of_coordinate(value.c1, encoding, flags);
-  const bool begins_with_real =
-      encoding.is_little_endian || (encoding.has_real_part_first && !encoding.is_compressed);
-  return begins_with_real ? joined(real, imaginary) : joined(imaginary, real);
-}
-
-// BLS12-381 has the flags of Zcash, and BN254 those of arkworks. Infinity is stored as (0, 0).
-template <class Point>
-Bytes encode(const Point& point, Encoding encoding) {
-  constexpr bool kIsBls = math::curve_constants::kFamily == math::curves::Family::bls12;
-  constexpr std::uint8_t kCompressed = kIsBls ? 0x80 : 0, kInfinity = 0x40,
-                         kLargerY = kIsBls ? 0x20 : 0x80;
-  const bool flags_infinity = encoding.flags_infinity || (kIsBls && encoding.is_compressed);
-  std::uint8_t flags = point.is_infinity() && flags_infinity ? kInfinity : 0;
-  if (!encoding.is_compressed) {
-    return joined(bytes_of_coordinate(point.x, encoding, kIsBls ? flags : 0),
-                  bytes_of_coordinate(point.y, encoding, kIsBls ? 0 : flags));
-  }
-  if (math::is_negative(point.y)) flags |= kLargerY;
-  return bytes_of_coordinate(point.x, encoding, flags | kCompressed);
-}
 
 class ThisEncoder final : public Encoder {
  public:

@@ -4,8 +4,10 @@
 #include <gmock/gmock.h>
 #include <nlohmann/json.hpp>
 
+#include "base/hex.h"
 #include "prover/circom/formats/test_files.h"
 #include "prover/engine/systems.h"
+#include "prover/tools/chains/decoder.h"
 
 namespace zkp::prover::tools::chains {
 namespace {
@@ -43,6 +45,44 @@ std::string zeros(std::size_t bytes) { return std::string(2 * bytes, '0'); }
 const json kInfinity = {"0", "1", "0"}, kGenerator = {"1", "2", "1"};
 const json kMinusGenerator = {
     "1", "21888242871839275222246405745257275088696311157297823662689037894645226208581", "1"};
+
+TEST(ChainExport, IsReadBackWithEachTargetAndOption) {
+  std::size_t count = 0;
+  for (const std::string prefix : {"", "bls12381/"}) {
+    if (!prefix.empty() && engine::curves().size() < 2) continue;
+    for (const std::string name : {"solana", "sui", "ton", "stellar", "zkverify", "algorand"}) {
+      for (const char* option : {"", ",compressed", ",uncompressed", ",little-endian", ",negate-a",
+                                 ",counts", ",little-endian-counts"}) {
+        const std::string text = name + option;
+        const auto written = exported(text, files_of(prefix));
+        if (!written.ok()) continue;  // The target lacks the curve.
+        const auto read = [&](Subject part, std::string_view key) {
+          return read_export(*target_named(text), part, base::as_bytes(written->dump()), key)
+              .value();
+        };
+        const std::string key = read(Subject::verification_key, "");
+        const statement::JsonProof proof{read(Subject::proof, key),
+                                         read(Subject::public_signals, key)};
+        EXPECT_EQ(exported(text, {key, proof}).value(), *written) << prefix << text;
+        ++count;
+      }
+    }
+  }
+  EXPECT_GE(count, 35U);
+}
+
+TEST(ChainExport, NoChangedByteIsReadAsTheSameProof) {
+  const Target target = *target_named("solana");
+  const auto written = exported("solana", files_of(""));
+  const base::Bytes bytes =
+      base::from_hex(written->at("proof")["bytes"].get<std::string>()).value();
+  ASSERT_TRUE(read_export(target, Subject::proof, bytes, "").ok());
+  for (std::size_t at = 0; at < bytes.size(); at += 16) {
+    base::Bytes changed = bytes;
+    changed[at] ^= 0x80;
+    EXPECT_FALSE(read_export(target, Subject::proof, changed, "").ok()) << at;
+  }
+}
 
 TEST(ChainExport, CompressesBn254AsArkworks) {
   const auto key = exported("arkworks", key_with("", {kGenerator, kMinusGenerator, kInfinity}))

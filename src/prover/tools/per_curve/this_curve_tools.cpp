@@ -185,6 +185,9 @@ class ThisCurveTools final : public CurveTools {
       base::ByteView file) const override {
     return systems::groth16::read_foreign_file(file);
   }
+  [[nodiscard]] std::optional<std::string> read_bare_signals(base::ByteView file) const override {
+    return systems::groth16::read_bare_signals(file);
+  }
   base::Result<base::Bytes> import_arkworks_key(base::ByteView key,
                                                 std::optional<base::ByteView> r1cs,
                                                 const Job& job) const override {

@@ -1,5 +1,7 @@
 #include "prover/circom/formats/generic/json_kind.h"
 
+#include <algorithm>
+
 #include "base/json/json_text.h"
 
 namespace zkp::prover::circom {
@@ -13,14 +15,14 @@ struct JsonSignature {
 
 constexpr std::string_view kMisplacedProof = "a proof: check the order of the files";
 constexpr std::string_view kMisplacedKey = "a verification key: check the order of the files";
-constexpr JsonFacts kOfGnarkProof = {
-    JsonKind::other,
-    "a proof in gnark's JSON: `zkp groth16 verify` reads it, unless it is of PLONK"};
+constexpr JsonFacts kOfGnarkProof = {JsonKind::other,
+                                     "a proof in gnark's JSON: `zkp groth16 verify` reads it"};
 constexpr JsonFacts kOfGnarkKey = {JsonKind::other,
                                    "a verification key in gnark's JSON: `zkp zkey export "
-                                   "verificationkey` converts it, unless it is of PLONK"};
+                                   "verificationkey` converts it"};
 constexpr JsonFacts kOfExport = {JsonKind::other,
-                                 "the output of `zkp export`: use the files that it was made from"};
+                                 "the output of `zkp export`: `zkp groth16 verify --for TARGET` "
+                                 "reads it. All else needs the files that it was made from"};
 constexpr JsonFacts kOfCall = {JsonKind::other,
                                "a proof with the points a, b and c, as a contract takes them: use "
                                "the proof.json that it was made from"};
@@ -38,9 +40,11 @@ constexpr JsonSignature kJsonSignatures[] = {
     {"/X_2", "/C0", {JsonKind::verification_key, kMisplacedKey, "fflonk"}},
     {"/X_2", "", {JsonKind::verification_key, kMisplacedKey, "plonk"}},
     {"/Ar", "/Krs", kOfGnarkProof},
-    {"/LRO", "/BatchedProof", kOfGnarkProof},
+    {"/LRO",
+     "/BatchedProof",
+     {JsonKind::other, "a PLONK proof in gnark's JSON: only gnark reads it"}},
     {"/G1/K", "/G2/Gamma", kOfGnarkKey},
-    {"/SizeInv", "/Ql", kOfGnarkKey},
+    {"/SizeInv", "/Ql", {JsonKind::other, "a PLONK key in gnark's JSON: only gnark reads it"}},
     {"/alpha",
      "/gamma_abc",
      {JsonKind::other,
@@ -48,10 +52,15 @@ constexpr JsonSignature kJsonSignatures[] = {
     {"/scheme",
      "/proof/a",
      {JsonKind::other, "a proof of ZoKrates: use ZoKrates, or convert it to snarkjs' JSON"}},
+    {"/eliptic_curve_id",
+     "",
+     {JsonKind::other,
+      "a key or a proof in Garaga's own JSON: use the files that it was made from"}},
     {"/alpha_g1",
      "/gamma_abc_g1",
      {JsonKind::other,
-      "a verification key with the members of arkworks: convert it to snarkjs' JSON"}},
+      "a verification key with the members of arkworks, but not in zkVerify's hexadecimal: write "
+      "it with serialize_compressed"}},
     {"/target", "/verification_key/bytes", kOfExport},
     {"/target", "/proof/bytes", kOfExport},
     {"/export/target", "", kOfExport},
@@ -92,6 +101,14 @@ JsonFacts json_facts_of(const nlohmann::json& document) {
     if (facts.kind == JsonKind::other) return facts;
     if (facts.kind == JsonKind::verification_key) continue;
     return {JsonKind::around_proof, "an object around a proof: give its members separately"};
+  }
+  // gnark writes the members of a Go struct, whose names begin with capitals.
+  const auto is_of_go = [](const auto& item) { return item.first >= "A" && item.first < "["; };
+  if (document.is_object() && !document.empty() &&
+      std::ranges::all_of(document.get_ref<const nlohmann::json::object_t&>(), is_of_go)) {
+    return {JsonKind::other,
+            "an object of an unknown kind. If it is a witness in gnark's JSON, which does not give "
+            "the order of its values, write the public witness with its method WriteTo instead"};
   }
   return {JsonKind::other,
           document.is_object() ? "an object of an unknown kind" : "a single value"};

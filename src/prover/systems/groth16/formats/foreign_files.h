@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 
 #include "prover/circom/formats/generic/foreign_file.h"
 #include "prover/systems/groth16/keys.h"
@@ -21,5 +22,9 @@ using circom::ForeignFile;
 // Returns nothing unless the file has one of these layouts for this curve, or is a key or a proof
 // in gnark's JSON. Signals are converted for any curve. It also reads the bytes in hexadecimal.
 std::optional<ForeignFile> read_foreign_file(base::ByteView file);
+
+// Reads little-endian signals without a count, as Sui takes them and as arkworks writes an array. Many
+// files look like that by chance, so this is only for a file that should be signals and is nothing else.
+std::optional<std::string> read_bare_signals(base::ByteView file);
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -45,6 +45,60 @@ TEST(ForeignFiles, HaveTheEndsOfOlderVersionsOfGnark) {
   EXPECT_EQ(text_of(std::span(proof).first(256)), text_of(proof));
 }
 
+TEST(ForeignFiles, IncludeTheProofsAndTheJsonOfGnark08) {
+  const base::Bytes proof = test_file("gnark/product.proof");
+  EXPECT_EQ(text_of(std::span(proof).first(128)), text_of(proof));
+  auto json = nlohmann::json::parse(test_file("gnark/product.proof.json"));
+  const auto text_of_json = [&] { return text_of(base::as_bytes(json.dump())); };
+  const std::string want = text_of_json();
+  json.erase("Commitments");
+  json["Commitment"] = {{"X", 0}, {"Y", 0}};
+  EXPECT_EQ(text_of_json(), want);
+  json["Commitment"] = {{"X", 1}, {"Y", 2}};
+  EXPECT_THAT(text_of_json(), testing::HasSubstr("commitments"));
+
+  json = nlohmann::json::parse(test_file("gnark/product.vk.json"));
+  const std::string key = text_of_json();
+  json["CommitmentInfo"] = {{"Committed", nullptr}, {"HintID", 0}};
+  EXPECT_EQ(text_of_json(), key);
+  json["CommitmentInfo"]["Committed"] = {1};
+  EXPECT_THAT(text_of_json(), testing::HasSubstr("commitments"));
+  json["Note"] = 1;
+  EXPECT_THAT(text_of_json(), testing::HasSubstr("does not write, \"Note\""));
+}
+
+TEST(ForeignFiles, OfNeighbouringKindsAreNamed) {
+  base::Bytes proof = test_file("gnark/product.raw.proof");
+  proof.resize(256);
+  proof.insert(proof.begin(), {0x12, 0x34, 0x56, 0x78});
+  EXPECT_THAT(text_of(proof), testing::HasSubstr("selector of four bytes"));
+
+  base::Bytes key = test_file("arkworks/own.vk");
+  const std::string size = std::to_string(key.size());
+  key.resize(key.size() + 384);
+  for (int list = 0; list < 2; ++list) {
+    key.push_back(87);
+    key.resize(key.size() + 7 + 87 * 192 + 1);
+  }
+  EXPECT_THAT(text_of(key), testing::HasSubstr("member vk, which is its first " + size + " bytes"));
+
+  key = test_file("arkworks/own.raw.vk");
+  key[0] ^= 1;
+  EXPECT_THAT(text_of(key), testing::HasSubstr("such as BLS12-377"));
+}
+
+TEST(ForeignFiles, BareSignalsAreWholeNumbersBelowThePrime) {
+  base::Bytes file(64);
+  file[0] = '[';
+  file[33] = 1;
+  EXPECT_EQ(read_bare_signals(file), R"(["91","256"])");
+  EXPECT_EQ(read_bare_signals(base::as_bytes("21" + std::string(62, '0') + "\n")), R"(["33"])");
+  EXPECT_EQ(read_bare_signals(std::span(file).first(63)), std::nullopt);
+  EXPECT_EQ(read_bare_signals(base::as_bytes(std::string(31, 'x') + "\n")), std::nullopt);
+  file[63] = 0x31;
+  EXPECT_EQ(read_bare_signals(file), std::nullopt);
+}
+
 TEST(ForeignFiles, DoNotHideTheMembersOfSnarkjs) {
   for (const auto& [ours, theirs] : {std::pair("proof.json", "gnark/product.proof.json"),
                                      std::pair("verification_key.json", "gnark/product.vk.json")}) {
