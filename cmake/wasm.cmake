@@ -76,6 +76,16 @@ foreach(curve ${ZKP_CURVES})
   endforeach()
 endforeach()
 
+# Its public page loads judge.wasm.
+file(GLOB sources CONFIGURE_DEPENDS src/ceremony/judge/*.cpp src/ceremony/record/*.cpp src/ceremony/drand/drand.cpp)
+list(FILTER sources EXCLUDE REGEX "_(test|fuzz)\\.cpp$")
+zkp_objects(zkp_ceremony_judge ${first_curve} ${sources} src/bindings/wasm/system.cpp)
+target_link_libraries(zkp_ceremony_judge PUBLIC zkp_ceremony_turns zkp_base_json)
+target_compile_options(zkp_ceremony_judge PRIVATE ${ZKP_QUICK})
+zkp_precompile(zkp_ceremony_judge)
+zkp_reactor(judge ${first_curve} simd128)
+target_link_libraries(judge.wasm PRIVATE zkp_ceremony_judge)
+
 # For test/browsers/kernels.mjs: the fuzz targets that compare backends.
 add_custom_target(comparisons)
 foreach(curve ${ZKP_CURVES})

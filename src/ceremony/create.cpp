@@ -11,6 +11,8 @@
 #include "base/text/strings.h"
 #include "ceremony/folder.h"
 #include "ceremony/record/limits.h"
+#include "ceremony/take_over.h"
+#include "ceremony/verify.h"
 #include "prover/engine/all_curves.h"
 #include "prover/engine/systems.h"
 #include "statement/proof_systems.h"
@@ -144,6 +146,38 @@ class FirstFiles {
   const prover::Job& job_;
 };
 
+// Returns the text of the record, once the keys that it takes over are verified.
+base::Result<std::string> first_record(const CeremonyPlan& plan, const Beginning& beginning,
+                                       const base::ed25519::PrivateKey& key,
+                                       const fs::path& public_path, base::Time now,
+                                       const prover::Job& job) {
+  ZKP_TRY(const auto contributions, take_over(beginning, plan.keys, public_path, job));
+  std::vector<Entry::Body> bodies{beginning};
+  bodies.insert(bodies.end(), contributions.begin(), contributions.end());
+  Record record;
+  std::string text;
+  for (const Entry::Body& body : bodies) {
+    ZKP_TRY(const Entry entry,
+            Entry::sign(body, text.empty() ? nullptr : &record.entries().back(), now, key));
+    if (const auto fault = record.extend({entry}))
+      return base::Error{base::ErrorCode::invalid_argument, fault->text};
+    text += entry.json().dump() + "\n";
+  }
+  if (contributions.empty()) return text;
+  ZKP_TRY(const auto report, verify(Question::is_consistent, record, files_in(public_path),
+                                    {.trusts_powers = true}, job));
+  for (const auto& finding : report.findings) {
+    const bool is_broken = finding.kind == "invalid_ceremony" || finding.kind == "mismatch" ||
+                           finding.kind == "damaged";
+    const bool is_accepted = plan.allows_insecure && !is_broken;
+    if (finding.severity != prover::tools::audit::Severity::error || is_accepted) continue;
+    return base::Error{base::ErrorCode::failed_precondition,
+                       fmt::format("the key that would become {}: {}", finding.file, finding.text),
+                       base::Reason::invalid_ceremony};
+  }
+  return text;
+}
+
 base::Status fill_folders(const CeremonyPlan& plan, const fs::path& folder, base::Time now,
                           const prover::Job& job) {
   const fs::path public_path = folder / Folder::kPublic, private_path = folder / Folder::kPrivate;
@@ -168,9 +202,8 @@ base::Status fill_folders(const CeremonyPlan& plan, const fs::path& folder, base
                       .phase = plan.ptau ? Phase::key : Phase::powers,
                       .public_key = base::to_hex(base::ed25519::public_key_of(key))};
   ZKP_CHECK(FirstFiles(plan, public_path, job).write(beginning));
-  ZKP_TRY(const Entry entry, Entry::sign(beginning, nullptr, now, key));
-  ZKP_CHECK(
-      base::write_file(public_path / kRecordFile, base::as_bytes(entry.json().dump() + "\n")));
+  ZKP_TRY(const std::string record, first_record(plan, beginning, key, public_path, now, job));
+  ZKP_CHECK(base::write_file(public_path / kRecordFile, base::as_bytes(record)));
   ZKP_CHECK(base::remove_file(mark));
   return base::sync_folder(folder);
 }

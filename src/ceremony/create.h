@@ -20,6 +20,9 @@ struct CeremonyPlan {
   std::vector<NamedCircuit> circuits = {};
   std::optional<prover::tools::audit::AuditedFile> ptau = {};
   std::uint32_t power = 0;
+  // The latest keys of a ceremony that another program has begun, for some of the circuits.
+  std::vector<prover::tools::audit::AuditedFile> keys = {};
+  bool allows_insecure = false;
 };
 
 // Makes the quick checks of a plan and its folder. Fails with conflict if the folder is taken, and
@@ -31,7 +34,7 @@ base::Status check_plan(const CeremonyPlan& plan, const std::filesystem::path& f
 base::Result<prover::tools::audit::Report> audit_plan(const CeremonyPlan& plan, bool trusts_powers,
                                                       const prover::Job& job);
 
-// Makes the folder, with the first files and the first entry. It leaves nothing after an error, and
+// Makes the folder, with the first files and the first entries. It leaves nothing after an error, and
 // replaces what a killed call has left. REQUIRES: check_plan() has succeeded.
 base::Status create(const CeremonyPlan& plan, const std::filesystem::path& folder, base::Time now,
                     const prover::Job& job);

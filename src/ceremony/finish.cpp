@@ -6,6 +6,7 @@
 #include "base/os/file_calls.h"
 #include "base/os/folder.h"
 #include "ceremony/beacon.h"
+#include "ceremony/latest_key.h"
 #include "ceremony/summary.h"
 #include "ceremony/verify.h"
 #include "prover/engine/systems.h"
@@ -67,9 +68,9 @@ class Results {
     const FileNames names(record.beginning(), circuit);
     const prover::tools::trusted_setup::ContributionInfo parameters{
         "Final beacon", {{base::from_hex(ending_.beacon).value(), kBeaconIterationsLog2}}};
-    ZKP_TRY(const auto last,
-            base::MappedFile::open(folder_.public_path() /
-                                   names.after(record.contributions_to(circuit).size())));
+    const LatestKey key = LatestKey::of(folder_, circuit);
+    ZKP_CHECK(key.mend(job_));
+    ZKP_TRY(const auto last, base::MappedFile::open(key.published));
     ZKP_TRY(auto file,
             base::NewFile::create_unlisted(path() / names.result(), base::kPublicFileMode));
     ZKP_CHECK(hosting_.turns(record.beginning().phase)

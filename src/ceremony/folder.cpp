@@ -7,12 +7,22 @@
 
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
+#include "base/log/log.h"
 #include "base/os/file_calls.h"
+#include "base/os/folder.h"
 #include "base/os/secret_file.h"
 #include "ceremony/invitations.h"
 #include "ceremony/record/limits.h"
 
 namespace zkp::ceremony {
+namespace {
+
+bool is_unbroken(std::string_view text) {
+  auto entries = parse_entry_lines(text);
+  return entries.ok() && !entries->empty() && !Record().extend(*std::move(entries));
+}
+
+}  // namespace
 
 base::Result<Folder> Folder::open(const std::filesystem::path& path) {
   const std::filesystem::path key_path = path / kPrivate / kSigningKeyFile;
@@ -30,6 +40,7 @@ base::Result<Folder> Folder::open(const std::filesystem::path& path) {
                     key.reveal_mutable().begin());
   Folder folder(path, std::move(key));
   ZKP_TRY(const Lock lock, folder.lock());
+  folder.mend_record(lock);
   ZKP_CHECK(folder.refresh(lock));
   if (folder.record_.entries().empty() ||
       folder.record_.beginning().public_key !=
@@ -57,6 +68,24 @@ base::Result<Folder::Lock> Folder::lock(base::Duration patience) const {
     std::this_thread::sleep_for(std::chrono::milliseconds(2));
   }
   return Lock(std::move(file));
+}
+
+// A record that is sound in itself wins, because the organiser may have restored it from a backup.
+void Folder::mend_record(const Lock& /*lock*/) const {
+  const std::filesystem::path path = public_path() / kRecordFile, copy = spare_path() / kRecordFile;
+  const auto read = base::read_file(path, kMaxRecordBytes);
+  const auto read_spare = base::read_file(copy, kMaxRecordBytes);
+  const std::string spare = read_spare.ok() ? *read_spare : "";
+  if (!read.ok() || *read == spare) return;
+  const std::string_view lines = without_torn_line(*read);
+  const bool has_lost_line = lines.size() < spare.size() && spare.size() <= read->size();
+  if (!has_lost_line && is_unbroken(lines)) {
+    if (base::make_folder(spare_path()).ok()) (void)base::write_file(copy, base::as_bytes(lines));
+    return;
+  }
+  const std::string mended = spare + read->substr(std::min(spare.size(), read->size()));
+  if (is_unbroken(without_torn_line(mended)) && base::write_file(path, base::as_bytes(mended)).ok())
+    base::log_error("{} is damaged, and is restored from {}", path.string(), copy.string());
 }
 
 base::Status Folder::refresh(const Lock& /*lock*/) {
@@ -103,8 +132,17 @@ base::Status Folder::write(const Lock& /*lock*/, const Entry& entry) const {
   if (written.ok() && base::file_calls().fsync(file.get()) != 0) {
     written = base::file_error(path, "sync", errno);
   }
-  if (!written.ok()) base::resize(file, read_bytes_);
-  return written;
+  if (!written.ok()) {
+    base::resize(file, read_bytes_);
+    return written;
+  }
+  // If this fails, mend_record() catches up.
+  const std::filesystem::path copy = spare_path() / kRecordFile;
+  if (const auto spare = base::status_of(copy); spare && spare->size_bytes == read_bytes_) {
+    (void)base::write_all(base::open_file(copy, base::Opening::append, base::kPublicFileMode),
+                          base::as_bytes(line), copy);
+  }
+  return {};
 }
 
 base::Status Folder::append(const Lock& lock, const Entry::Body& body, base::Time now) {

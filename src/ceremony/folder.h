@@ -9,7 +9,8 @@ namespace zkp::ceremony {
 
 // The folder of a ceremony, which is its only state:
 //   public/    the record, the keys and the pages. Any web server can publish it.
-//   private/   the key that signs entries, the hashes of invitations, and the queue.
+//   private/   the key that signs entries, the hashes of invitations, the queue, and in spare/ a
+//              second copy of the record and of each latest key.
 //
 // Several commands may use a folder at the same time. Each reads and changes the record only under
 // a Lock. A contribution counts once its entry is in the record, so its file is saved before that.
@@ -31,6 +32,7 @@ class Folder {
 
   [[nodiscard]] std::filesystem::path public_path() const { return path_ / kPublic; }
   [[nodiscard]] std::filesystem::path private_path() const { return path_ / kPrivate; }
+  [[nodiscard]] std::filesystem::path spare_path() const { return private_path() / "spare"; }
   [[nodiscard]] const Record& record() const { return record_; }
 
   // Returns the size of the record's file, as far as it has been read and is on disk.
@@ -38,6 +40,9 @@ class Folder {
 
   // Fails with unavailable if another command keeps the lock for longer than `patience`.
   [[nodiscard]] base::Result<Lock> lock(base::Duration patience = std::chrono::seconds(10)) const;
+  // Makes the record's file and its spare copy equal again if one of them is damaged, and logs that.
+  // refresh() reports the damage that remains.
+  void mend_record(const Lock& lock) const;
   // Reads the entries that were written since the last call.
   base::Status refresh(const Lock& lock);
 

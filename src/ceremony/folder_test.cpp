@@ -105,6 +105,23 @@ TEST_F(CeremonyFolder, ItsSecretsArePrivateAndItsTokensAreNotStored) {
   }
 }
 
+TEST(ListOfNames, IsReadAsASpreadsheetSavesIt) {
+  EXPECT_THAT(
+      parse_names("Name;;\r\n Zoë ,\r\n,,\r\n\"Doe, Jo \"\"J\"\"\",,\rName\nAl \"B\"").value(),
+      ::testing::ElementsAre("Zoë", "Doe, Jo \"J\"", "Name", "Al \"B\""));
+  for (const char* row : {"Al,al@example.org", "Al;1", "Al\t1", "\"Al\",\"x\"", "\"Al", ",Al"}) {
+    EXPECT_THAT(parse_names(std::string("Bo\n") + row).error().message,
+                HasSubstr("line 2: want only a name"))
+        << row;
+  }
+  EXPECT_EQ(parse_names("\xe2\x81\xa8"
+                        "Al\xe2\x81\xa9")
+                ->front(),
+            "Al");
+  EXPECT_THAT(parse_names("Zo\xeb").error().message, HasSubstr("not UTF-8"));
+  EXPECT_THAT(parse_names("Name\n\n").error().message, HasSubstr("no names"));
+}
+
 TEST(CeremonyEnd, IsASpanOrATimeWithItsZone) {
   const base::Time now = base::parse_rfc3339("2027-01-31T15:00:00.000Z").value();
   for (const char* text : {"3h", "180m", "2027-01-31T18:00Z", "2027-01-31T19:00:00+01:00"}) {

@@ -25,6 +25,9 @@ std::string contributor_of(std::string_view token);
 
 // Fails with invalid_argument, and names the line.
 base::Result<Invitations> parse_invitations(std::string_view text);
+// Reads one name from each line, as a spreadsheet saves a single column. It skips empty lines, and
+// the heading "Name". Fails likewise.
+base::Result<std::vector<std::string>> parse_names(std::string_view text);
 // A missing file has no invitations.
 base::Result<Invitations> read_invitations(const std::filesystem::path& private_folder);
 // Makes an invitation for each name, and returns the tokens. REQUIRES: the folder is locked.

@@ -4,9 +4,9 @@
 
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "base/json/json_text.h"
 #include "base/os/resources.h"
 #include "ceremony/record/limits.h"
+#include "files/kind.h"
 #include "prover/engine/all_curves.h"
 #include "prover/engine/systems.h"
 #include "statement/proof_systems.h"
@@ -27,9 +27,15 @@ OpenPublicFile files_in(const std::filesystem::path& public_folder) {
   };
 }
 
-std::string_view without_torn_line(std::string_view text) {
-  const std::size_t last = text.rfind('\n') + 1;
-  return base::parse_json(text.substr(last)).ok() ? text : text.substr(0, last);
+OpenPublicFile refusing_pointers(OpenPublicFile open) {
+  return [open = std::move(open)](const std::string& name,
+                                  std::uint64_t max_bytes) -> base::Result<base::MappedFile> {
+    auto file = open(name, max_bytes);
+    if (!file.ok() || files::kind_of(file->bytes()) != files::Kind::lfs_pointer) return file;
+    return base::Error{base::ErrorCode::unavailable,
+                       name + " is a Git LFS pointer: fetch the file itself with `git lfs pull`",
+                       base::Reason::wrong_file};
+  };
 }
 
 base::Result<std::vector<Entry>> read_entries(const OpenPublicFile& open) {

@@ -35,11 +35,12 @@ using OpenPublicFile =
     std::function<base::Result<base::MappedFile>(const std::string& name, std::uint64_t max_bytes)>;
 OpenPublicFile files_in(const std::filesystem::path& public_folder);
 
+// Adds a check for the pointers of Git LFS. They fail with unavailable, because they show no fraud.
+OpenPublicFile refusing_pointers(OpenPublicFile open);
+
 // Reads a record that may be growing, so it ignores a last line that is incomplete. It has at least
 // one entry. Whether the entries fit together is left to Record::extend().
 base::Result<std::vector<Entry>> read_entries(const OpenPublicFile& open);
-// Returns the text without its last line, if that is neither ended nor a whole JSON value.
-std::string_view without_torn_line(std::string_view text);
 // Reads a record, and fails with data_loss if it has a fault.
 base::Result<Record> read_record(const OpenPublicFile& open);
 

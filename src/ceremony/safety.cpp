@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
+#include "ceremony/record/verdict.h"
 
 namespace zkp::ceremony {
 namespace {
@@ -24,8 +25,10 @@ Contributions trusted_contributions(const Record& record, const Evidence& eviden
   for (const auto& [name, receipt] : evidence.receipts) {
     if (!receipt.is_of_contributor) continue;
     has_receipt = true;
-    const Contributions found = compare(receipt, record).found;
-    trusted.insert(trusted.end(), found.begin(), found.end());
+    const Contributions found = judge(receipt, record).found;
+    std::ranges::copy_if(found, std::back_inserter(trusted), [&](const Contribution* one) {
+      return std::ranges::count(receipt.recalled, one->hash) == 0;
+    });
     // A contributor whose upload was lost can have repeated it with another secret.
     const bool is_complete = std::ranges::all_of(
         record.circuits(), [&](const Track& circuit) { return has_one_to(circuit, found); });
@@ -93,9 +96,11 @@ void check_protection(std::size_t index, const Contributions& trusted, const Rec
     is_protected = is_protected || !weak.contains(one->position);
   }
   if (is_protected) return;
-  report.error("not_contributed", {circuit.name, {}},
-               "your receipts have no contribution with a good secret to it. Add the --receipt of "
-               "a contributor whom you trust");
+  report.error(
+      "not_contributed", {circuit.name, {}},
+      "your receipts have no contribution with a good secret to it. If you have made one in "
+      "another browser or program, add its receipt or its hash. Or add the --receipt of "
+      "a contributor whom you trust");
 }
 
 // Somebody who gives --zkey without a use for it takes that key for the result.
@@ -139,7 +144,9 @@ void check_safety(const Record& record, const Evidence& evidence,
                  "its end");
   }
   const Contributions trusted = trusted_contributions(record, evidence, report);
-  for (std::size_t i = 0; i < record.circuits().size() && !trusted.empty(); ++i)
+  const bool is_explained =
+      trusted.empty() && report.count(prover::tools::audit::Severity::error) > 0;
+  for (std::size_t i = 0; i < record.circuits().size() && !is_explained; ++i)
     check_protection(i, trusted, record, evidence, report);
   if (record.beginning().phase == Phase::key) {
     check_purpose_of_keys(trusted, record, evidence, report);

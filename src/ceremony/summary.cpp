@@ -89,7 +89,8 @@ std::string contributions_section(const Record& record, std::size_t circuit) {
   for (const Entry* entry : record.contributions_to(circuit)) {
     const Contribution& one = *entry->as<Contribution>();
     text += fmt::format("| {} | {} | {} | `{}` |{}\n", one.position, as_code_in_table(one.name),
-                        base::to_rfc3339(entry->time), one.hash,
+                        one.is_taken_over ? "before this record" : base::to_rfc3339(entry->time),
+                        one.hash,
                         !has_proofs            ? ""
                         : one.delta_g2.empty() ? " no |"
                                                : " yes |");

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "ceremony/beacon.h"
+#include "ceremony/record/verdict.h"
 #include "ceremony/safety.h"
 #include "ceremony/verify_files.h"
 #include "prover/circom/formats/generic/r1cs_header.h"
@@ -15,7 +16,9 @@ using prover::tools::audit::Report;
 
 void check_receipts(const Record& record, const Evidence& evidence, Report& report) {
   for (const auto& [name, receipt] : evidence.receipts) {
-    const auto [faults, found] = compare(receipt, record);
+    const auto [faults, found, not_checked] = judge(receipt, record);
+    for (const std::string& part : not_checked)
+      report.not_checked.push_back(fmt::format("In {}, {}.", name, part));
     for (const Fault& fault : faults) report.error(fault.kind, {name, {}}, fault.text);
     if (!faults.empty() || found.empty()) continue;
     report.checked.push_back(fmt::format("The record agrees with {}, and has {}.", name,

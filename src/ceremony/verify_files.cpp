@@ -1,8 +1,11 @@
 #include "ceremony/verify_files.h"
 
+#include <boost/algorithm/string/replace.hpp>
 #include <fmt/format.h>
 
 #include "base/hex.h"
+#include "base/os/file_calls.h"
+#include "base/os/new_file.h"
 #include "ceremony/beacon.h"
 #include "ceremony/record/limits.h"
 
@@ -17,6 +20,14 @@ struct Fetched : audit::AuditedFile {
       : audit::AuditedFile{std::move(its_name), file.bytes()}, mapped(std::move(file)) {}
   base::MappedFile mapped;
 };
+
+// Git for Windows changes the line ends of the texts in a clone.
+base::Result<base::MappedFile> with_plain_line_ends(base::ByteView text) {
+  ZKP_TRY(auto file, base::NewFile::create_unnamed(base::temporary_place().folder));
+  ZKP_CHECK(file.append(
+      base::as_bytes(boost::algorithm::replace_all_copy(base::to_string(text), "\r\n", "\n"))));
+  return file.map();
+}
 
 // Returns how the first contributions of a file differ from those of the record.
 std::optional<Fault> compare_lists(std::span<const turns::ListedContribution> listed,
@@ -111,7 +122,12 @@ class FileVerifier {
   }
 
   base::Result<Fetched> fetch(const std::string& name, const FileDigest& want, const char* kind) {
-    ZKP_TRY(base::MappedFile file, or_fault(open_(name, want.size_bytes), kind, name));
+    const bool is_text = name.ends_with(".json") || name.ends_with(".sol");
+    ZKP_TRY(base::MappedFile file,
+            or_fault(open_(name, (is_text ? 2 : 1) * want.size_bytes), kind, name));
+    if (is_text && file.bytes().size() > want.size_bytes) {
+      ZKP_TRY(file, with_plain_line_ends(file.bytes()));
+    }
     ZKP_TRY(const FileDigest digest, digest_of(file.bytes(), job_));
     if (digest != want) return unpublished(kind, name, "it is not the file that the record names");
     return Fetched(name, std::move(file));
@@ -128,7 +144,7 @@ class FileVerifier {
     return Fetched(name, std::move(file));
   }
 
-  // A running coordinator keeps only the latest file, which may be ahead of our record.
+  // A running coordinator keeps only the latest files, which may be ahead of our record.
   base::Result<Fetched> fetch_last(std::size_t circuit) {
     constexpr std::uint64_t kMaxListBytes = kMaxContributionsPerFile * 4096;
     const FileNames names(record_.beginning(), circuit);
@@ -241,11 +257,11 @@ class FileVerifier {
     }
     ZKP_TRY(const audit::Report found,
             run_audit({.ptau = ptau_}, ptau_->name, {.trusts_powers = evidence_.trusts_powers}));
-    (evidence_.trusts_powers ? report_.not_checked : report_.checked)
-        .push_back(fmt::format("{}{} is the result of its contributions.",
-                               evidence_.trusts_powers ? "Whether " : "", ptau_->name));
     report_.public_powers = found.public_powers;
     if (found.public_powers.empty()) {
+      (evidence_.trusts_powers ? report_.not_checked : report_.checked)
+          .push_back(fmt::format("{}{} is the result of its contributions.",
+                                 evidence_.trusts_powers ? "Whether " : "", ptau_->name));
       report_.not_checked.push_back(
           fmt::format("Who has made {}. It is none of the public files that zkp knows, and its "
                       "makers together could "

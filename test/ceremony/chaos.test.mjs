@@ -1,4 +1,5 @@
-// Many contributors, of whom a third misbehave, while the coordinator is killed at random and its disk fills once.
+// Many contributors, of whom a third misbehave, while the coordinator is killed at random, its clock jumps, and its disk flips bits
+// and fills once. In the end, a backup from the middle of that is restored.
 // ZKP_CONTRIBUTORS sets their number, and ZKP_SEED repeats the choices, though not their timing.
 import { strict as assert } from "node:assert";
 import { randomBytes } from "node:crypto";
@@ -9,7 +10,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { testdata } from "../harness/files.mjs";
 import { eventually } from "../harness/network.mjs";
 import { zkpProgram } from "../harness/programs.mjs";
-import { Ceremony, randomToken, Visitor } from "./fixture.mjs";
+import { Ceremony, FAKETIME, flipBit, randomToken, Visitor } from "./fixture.mjs";
 
 const COUNT = Number(process.env.ZKP_CONTRIBUTORS ?? 18);
 const CIRCUITS = ["vote", "tally", "claim"];
@@ -33,7 +34,7 @@ async function diskOf(t, ceremony) {
   return { fill: limit(1000), free: limit("unlimited"), remove() {} };
 }
 
-test(`${COUNT} contributors, kills and a full disk`, async (t) => {
+test(`${COUNT} contributors, kills, a wrong clock, a bad disk and a restore`, async (t) => {
   t.diagnostic(`seed ${SEED}`);
   const ceremony = new Ceremony(t);
   const disk = await diskOf(t, ceremony);
@@ -47,12 +48,16 @@ test(`${COUNT} contributors, kills and a full disk`, async (t) => {
 async function run(t, ceremony, disk) {
   const options = ["--silence-s", "1", "--turn-s", "2"];
   await ceremony.init("--ptau", testdata("product.ptau"), ...CIRCUITS.map((name) => `${name}=${testdata("product.r1cs")}`));
+  await ceremony.ok("ceremony", "announce", ceremony.folder, "--ends", "3h", "--beacon", "the hash of block 9");
+  if (!FAKETIME) t.diagnostic("the clock stays right, because libfaketime is not installed");
+  const setAhead = FAKETIME ? ceremony.fakeClock() : () => {};
   await ceremony.serve(...options);
-  const receipts = [];
+  const [receipts, runs] = [[], []];
   const start = (link) => {
     const receipt = ceremony.path(`${receipts.length}.json`);
     receipts.push(receipt);
     const again = () => ceremony.run([zkpProgram, "ceremony", "contribute", link, "--receipt", receipt]);
+    runs.push({ link, again, receipt });
     return Object.assign(again(), { again, receipt });
   };
   const mustSucceed = async (running) => {
@@ -81,7 +86,6 @@ async function run(t, ceremony, disk) {
     async repeats(link) {
       const results = await Promise.all([start(link), start(link)]);
       results.push(await start(link), await start(link));
-      assert.ok(results.filter(({ status }) => status === 0).length <= 1);
       assert.match(results.at(-1).err, /was used before/);
     },
     async isKilled(link) {
@@ -101,7 +105,7 @@ async function run(t, ceremony, disk) {
     await eventually(async () => (await disk.fill(), /No space left|too large/.test(ceremony.log)));
     await disk.free();
   };
-  const links = await ceremony.invite(COUNT);
+  const [lastLink, ...links] = await ceremony.invite(COUNT + 1);
   const kinds = Object.values(misbehaviours);
   let isOver = false;
   const people = Promise.all(
@@ -116,14 +120,41 @@ async function run(t, ceremony, disk) {
   for (; !isOver; kills += 1) {
     await sleep(300 + random() * 3500); // A restart renews the turns, so some pauses must be longer than a turn.
     if (kills === 0) await fillDisk();
+    if (ceremony.entries().length < 2 * COUNT || kills === 0) await ceremony.ok("ceremony", "backup", ceremony.folder, "backup");
+    setAhead(86_400);
+    await sleep(300);
+    setAhead(0);
     await ceremony.kill();
+    const circuit = CIRCUITS[kills % CIRCUITS.length];
+    const count = ceremony.entries().filter((entry) => entry.circuit === circuit).length;
+    const place = `${ceremony.folder}/${random() < 0.5 ? "public" : "private/spare"}`;
+    for (const name of [`${circuit}_${String(count).padStart(4, "0")}.zkey`, "record.jsonl"])
+      flipBit(`${place}/${name}`, Math.floor(random() * 2000));
     await ceremony.serve(...options);
   }
   await people;
   await mustSucceed(latecomer);
 
+  await mustSucceed(start(lastLink));
+  await ceremony.kill();
+  ceremony.restore(ceremony.path("backup"));
+  await ceremony.serve(...options);
+  const restored = new Set(ceremony.entries().map(({ signature }) => signature));
+  const hasLost = ({ receipt }) =>
+    existsSync(receipt) && JSON.parse(readFileSync(receipt)).entries.some(({ signature }) => !restored.has(signature));
+  const dropped = Map.groupBy(runs.filter(hasLost), ({ link }) => link);
+  assert.ok(dropped.size > 0);
+  await Promise.all(
+    dropped.values().map(async ([first, ...copies]) => {
+      const { status, err } = await first.again();
+      assert.match(err, /The record no longer has/);
+      assert.equal(status, 0, err);
+      for (const copy of copies) assert.match((await copy.again()).err, /The record no longer has/);
+    }),
+  );
+
   await mustSucceed(start((await ceremony.invite())[0]));
-  await ceremony.finish();
+  await ceremony.finish("--unannounced");
   const kept = receipts.filter((path) => existsSync(path));
   const { faults, findings } = await ceremony.verify(ceremony.url, "--receipt", ...kept);
   assert.deepEqual(faults, [], JSON.stringify(findings));
@@ -137,6 +168,6 @@ async function run(t, ceremony, disk) {
     for (const { hash } of accepted.filter((entry) => entry.circuit === circuit)) assert.ok(printed.includes(hash));
   }
   t.diagnostic(
-    `${kills} kills; ${listed.length} contributions, of which ${accepted.length} have a receipt; ${ceremony.log.match(/A turn was lost/g)?.length ?? 0} turns were lost`,
+    `${kills} kills; ${dropped.size} people have contributed again; ${listed.length} contributions, of which ${new Set(accepted.map(({ hash }) => hash)).size} have a receipt; ${ceremony.log.match(/A turn was lost/g)?.length ?? 0} turns were lost`,
   );
 }

@@ -1,6 +1,6 @@
 // The commands, as an organiser and contributors use them.
 import { strict as assert } from "node:assert";
-import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { copyFileSync, cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { testdata } from "../harness/files.mjs";
@@ -110,7 +110,7 @@ test("finish leaves the ceremony open until all is right, can be repeated, and c
   await ceremony.fails(/only after the last contribution to product. Let somebody new/, ...finish, BEACON);
   await ceremony.contribute("Bob");
   await ceremony.fails(/signature of round \d+.*api\.drand\.sh/, ...finish, BEACON);
-  await ceremony.ok("ceremony", "announce", ceremony.folder, "--beacon", "the hash of block 7");
+  await ceremony.ok("ceremony", "announce", ceremony.folder, "--beacon", "the hash of block 7", "--ends", "never");
   const [late] = await ceremony.invite();
   const receipt = await ceremony.contribute("<b>Carol</b> | `[x](y)`");
   await ceremony.contribute("{% x %}");
@@ -136,6 +136,42 @@ test("no contribution is accepted after the announced end, until that is moved",
   await ceremony.fails(/no more contributions/, "ceremony", "contribute", link);
   await ceremony.ok("ceremony", "announce", ceremony.folder, "--ends", "1h");
   await ceremony.contribute("Alice", link);
+});
+
+test("an announcement keeps the end, and names and links are read as Windows saves them", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  await ceremony.ok("ceremony", "announce", ceremony.folder, "--ends", "3h");
+  await ceremony.ok("ceremony", "announce", ceremony.folder, "--beacon", "the hash of block 9000");
+  const [first, second] = ceremony.entries().slice(-2);
+  assert.ok(first.ends);
+  assert.equal(second.ends, first.ends);
+
+  const path = `${ceremony.folder}.txt`;
+  const encodings = [(text) => `\ufeff${text}\r\n`, (text) => Buffer.from(`\ufeff${text}\r\n`, "utf16le")];
+  for (const [i, encoded] of encodings.entries()) {
+    writeFileSync(path, encoded(`Name\r\n"Zoë, ${i}"`));
+    const [link] = (await ceremony.ok("ceremony", "invite", ceremony.folder, "--names", path)).match(/http\S+/g);
+    writeFileSync(path, encoded(link));
+    const { err } = await ceremony.run(["sh", "-c", '"$0" ceremony contribute - --receipt "$2" <"$1"', zkpProgram, path, `${path}.${i}`]);
+    assert.equal(ceremony.entries().at(-1).name, `Zoë, ${i}`, err);
+  }
+});
+
+test("after a restore, a dropped contributor learns of it and contributes again", async (t) => {
+  const ceremony = await Ceremony.of(t, ["vote", "tally"]);
+  const [link] = await ceremony.invite();
+  cpSync(ceremony.folder, ceremony.path("backup"), { recursive: true });
+  const receipt = await ceremony.contribute("Carol", link);
+  await ceremony.kill();
+  rmSync(ceremony.folder, { recursive: true });
+  cpSync(ceremony.path("backup"), ceremony.folder, { recursive: true });
+  await ceremony.serve();
+  const { status, out, err } = await ceremony.zkp("ceremony", "contribute", link, "--name", "Carol", "--receipt", receipt);
+  assert.equal(status, 0, err);
+  assert.equal((out + err).match(/The record no longer has contribution 1 to \w+ by "Carol"/g).length, 2);
+  assert.deepEqual((await ceremony.verify(ceremony.folder, "--receipt", receipt)).faults, []);
+  const [kept] = readdirSync(ceremony.scratch).filter((name) => name.includes(".dropped-"));
+  assert.deepEqual((await ceremony.verify(ceremony.folder, "--receipt", kept)).faults, ["dropped_contribution", "two_histories"]);
 });
 
 test("an invitation works once, can fix a name, and can be revoked with an editor of Windows", async (t) => {

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert";
 import { execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once, setMaxListeners } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,10 +15,21 @@ import { snarkjsCommand, zkpProgram } from "../harness/programs.mjs";
 
 export const BEACON = "0102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f20";
 const MISSING = ["unfinished", "no_receipt", "not_contributed", "no_input_proof", "unused_key", "unknown_powers", "unknown_circuit"];
+export const FAKETIME = ["x86_64", "aarch64"].map((cpu) => `/usr/lib/${cpu}-linux-gnu/faketime/libfaketimeMT.so.1`).find(existsSync);
+
+/** Changes one bit of a file in place. */
+export function flipBit(path, offset) {
+  const bytes = readFileSync(path);
+  bytes[offset < 0 ? bytes.length + offset : offset] ^= 1;
+  writeFileSync(path, bytes, { flag: "r+" });
+}
+
 export const randomToken = () => randomBytes(16).toString("hex");
 
 export class Ceremony {
   log = "";
+  /** Further variables of the coordinator. */
+  env = {};
   #server;
 
   /** `t` is a test, or has its function after(). The path has a space, like those of many users. */
@@ -92,7 +103,7 @@ export class Ceremony {
   async serve(...options) {
     const listen = this.url ? new URL(this.url).host : "127.0.0.1:0";
     const args = ["ceremony", "serve", this.folder, "--listen", listen, "--log-json", ...options];
-    const server = (this.#server = spawn(zkpProgram, args, { stdio: ["ignore", "pipe", "pipe"] }));
+    const server = (this.#server = spawn(zkpProgram, args, { env: { ...process.env, ...this.env }, stdio: ["ignore", "pipe", "pipe"] }));
     server.stderr.on("data", (text) => (this.log += text));
     const lines = createInterface(server.stdout).on("line", (line) => (this.log += `${line}\n`));
     const [first] = await Promise.race([once(lines, "line"), once(server, "close").then(() => [""])]);
@@ -107,6 +118,24 @@ export class Ceremony {
 
   async kill(signal = "SIGKILL") {
     if (this.#server?.kill(signal)) return (await once(this.#server, "exit"))[0];
+  }
+
+  /** Replaces the folder's content while no coordinator runs. */
+  restore(backup) {
+    for (const part of ["public", "private"]) {
+      rmSync(join(this.folder, part), { recursive: true });
+      cpSync(join(backup, part), join(this.folder, part), { recursive: true });
+    }
+  }
+
+  /** Gives later coordinators a clock, and returns a function that sets how many seconds it is ahead. Needs libfaketime. */
+  fakeClock() {
+    const file = this.path("clock");
+    const setAhead = (seconds) => (writeFileSync(`${file}.new`, `+${seconds}`), renameSync(`${file}.new`, file));
+    setAhead(0);
+    const settings = { FAKETIME_NO_CACHE: "1", FAKETIME_DONT_FAKE_MONOTONIC: "1", FAKETIME_FORCE_MONOTONIC_FIX: "0", NO_FAKE_STAT: "1" };
+    this.env = { LD_PRELOAD: FAKETIME, FAKETIME_TIMESTAMP_FILE: file, ...settings };
+    return setAhead;
   }
 
   /** The times that the coordinator has logged for its checks. */

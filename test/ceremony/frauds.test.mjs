@@ -217,15 +217,20 @@ test("a coordinator that has a contributor divide a point of its choice", async 
   const planted = Buffer.from(honest);
   assert.deepEqual(unusedIn(planted), Buffer.alloc(64));
   unusedIn(planted).set(sectionsOf(honest).get(3).subarray(-64));
-  writeFileSync(ceremony.published("vote_0000.zkey"), planted);
+  const useFirstKey = (bytes) => {
+    writeFileSync(ceremony.published("vote_0000.zkey"), bytes);
+    rewrite(ceremony, ([{ circuits }]) => (circuits[0].first = digestOf(ceremony.published("vote_0000.zkey"))));
+  };
+  useFirstKey(planted);
   await ceremony.serve();
   await ceremony.contribute("Alice");
   await ceremony.kill();
-  writeFileSync(ceremony.published("vote_0000.zkey"), honest);
+  useFirstKey(honest);
   const key = readFileSync(ceremony.published("vote_0001.zkey"));
   assert.notDeepEqual(unusedIn(key), Buffer.alloc(64));
   unusedIn(key).fill(0);
   writeFileSync(ceremony.published("vote_0001.zkey"), key);
+  rewrite(ceremony, (entries) => (entries[2].file = digestOf(ceremony.published("vote_0001.zkey"))));
 
   await ceremony.ok("zkey", "verify", "vote.r1cs", testdata("product.ptau"), ceremony.published("vote_0001.zkey"));
   await names(["wrong_input"], ceremony);

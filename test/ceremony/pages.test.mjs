@@ -38,8 +38,8 @@ async function contributeWithSnarkjs(ceremony, page, circuits) {
   for (const [index, circuit] of circuits.entries()) {
     await shows(page, "#status", `your turn with ${circuit}`);
     const [file, href, command] = await page.evaluate(() => [
-      document.links[0].text,
-      document.links[0].href,
+      document.querySelector("#download").text,
+      document.querySelector("#download").href,
       document.querySelector("#own-command").textContent,
     ]);
     writeFileSync(ceremony.path(file), Buffer.from(await (await fetch(href)).arrayBuffer()));
@@ -51,7 +51,7 @@ async function contributeWithSnarkjs(ceremony, page, circuits) {
     if (index === 0) {
       await inspect(page);
       await send(file);
-      await shows(page, "#notice", "with one more contribution has");
+      await shows(page, "#notice", "the file that you have downloaded");
     }
     await send(command.split(" ").at(-1));
   }
@@ -104,11 +104,11 @@ test("three circuits get contributions from Chromium, Firefox, zkp and snarkjs, 
     await record.keyboard.type("ab".repeat(64));
     await tabTo(record, "#check button");
     await record.keyboard.press("Enter");
-    await shows(record, "#verdict", "no contribution with this hash");
+    await shows(record, "#verdict", "has no contribution abab");
     const saved = readFileSync(receipt, "utf8");
     for (const [text, verdict] of [
       [`My receipt:\n${saved}\nThanks`, "to cube, by"],
-      [saved.slice(1), "is damaged"],
+      [saved.slice(1), "cannot be read as a receipt"],
     ]) {
       await record.$eval("#receipt", (field, value) => (field.value = value), text);
       await record.keyboard.press("Enter");
@@ -146,7 +146,7 @@ test("the page shows the queue, outlasts a restart, and says that a link was use
   await page.reload();
   await hasContributed(page);
   for (const link of [second, second.replace("#", "%23"), second.replace("#", "/#")])
-    await shows(await openPage(browser, link), "#problem", 'was used before by "Alice"');
+    await shows(await openPage(browser, link), "#earlier", 'was used before by "Alice"');
   const cut = await openPage(browser, first.slice(0, -1));
   await shows(cut, "#problem", "copied to its end?");
   assert.deepEqual(await cut.evaluate(() => [document.forms[0].checkVisibility(), document.body.textContent.includes("?.")]), [

@@ -97,11 +97,14 @@ test("a wrong file is refused with its cause, and harms nothing (multisetups 15)
   const good = await contributed(ceremony, visitor, turn);
   const changed = (at, from) => Buffer.concat([good.subarray(0, at), good.subarray(from, from + 64), good.subarray(at + 64)]);
   const [A, C, H] = [1132, 2448, 2652];
-  await refuses(/has 0 bytes/, Buffer.alloc(0));
-  await refuses(/with one more contribution has/, await visitor.download(turn.file));
+  await refuses(/is empty/, Buffer.alloc(0));
+  await refuses(/the file that you have downloaded/, await visitor.download(turn.file));
+  await refuses(/this is JSON/, readFileSync(testdata("proof.json")));
+  await refuses(/zkey import bellman/, readFileSync(testdata("product.mpcparams")));
+  await refuses(/contributed meanwhile/, await contributed(ceremony, visitor, { file: "vote_0000.zkey" }));
   await refuses(/has 1000000000000 bytes/, good, "?size=1000000000000");
   await refuses(/larger than it has said/, Buffer.concat([good, good]), `?size=${good.length}`);
-  await refuses(/zkey/, Buffer.alloc(good.length, 7));
+  await refuses(/unknown kind/, Buffer.alloc(good.length, 7));
   await refuses(/another circuit, or was changed/, changed(A, C));
   await refuses(/was not divided/, changed(C, H));
   await refuses(/was not divided/, changed(H + 192, H));
@@ -113,6 +116,36 @@ test("a wrong file is refused with its cause, and harms nothing (multisetups 15)
   assert.equal((await visitor.send(good)).state, "done");
   assert.equal((await visitor.send(good)).status, 409);
   assert.deepEqual((await ceremony.verify()).faults, []);
+});
+
+test("a wrong click keeps the turn, and a late upload learns that it is late", async (t) => {
+  const ceremony = await Ceremony.of(t, ["vote", "tally"]);
+  const [slow, ...others] = (await ceremony.invite(3)).map((link) => new Visitor(link));
+  const key = await contributed(ceremony, slow, await slow.turn());
+  for (const other of others) await other.ask();
+  assert.equal((await slow.send("{}")).status, 400);
+  assert.equal((await slow.send(key)).entries.at(-1).circuit, "vote");
+
+  const hurried = await Ceremony.of(t, ["vote", "tally"], "--turn-s", "1");
+  const late = new Visitor((await hurried.invite())[0]);
+  const lateKey = await contributed(hurried, late, await late.turn());
+  await hurried.contribute("Quick");
+  assert.match((await late.send(lateKey)).detail, /your turn has ended: your turn took too long/);
+});
+
+test("zkp goes on where another program has stopped, with its name and its entries", async (t) => {
+  const ceremony = await Ceremony.of(t, ["vote", "tally"]);
+  const [link] = await ceremony.invite();
+  const visitor = new Visitor(link);
+  const { hash } = (await visitor.send(await contributed(ceremony, visitor, await visitor.turn({ name: "Kim" })))).entries.at(-1);
+  const { status, out, err } = await ceremony.zkp("ceremony", "contribute", link, "--name", "Kim Smith", "--receipt", "kim.json");
+  assert.equal(status, 0, err);
+  assert.match(err, /used before, for contribution 1 to vote by "Kim".*has the name "Kim" already/s);
+  assert.doesNotMatch(out, /to vote/);
+  await ceremony.finish();
+  const verify = (...more) => ceremony.verify(ceremony.folder, ...Ceremony.OWN_FILES, "--receipt", "kim.json", ...more);
+  assert.deepEqual((await verify()).errors, ["not_contributed"]);
+  assert.deepEqual((await verify(hash, "--zkey", "vote_0000.zkey")).errors, []);
 });
 
 test("an upload goes on where its connection broke (worm-privacy/trusted-setup 141)", async (t) => {

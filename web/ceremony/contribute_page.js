@@ -1,171 +1,39 @@
-// The page for contributors. It shows the state of a Contribution.
+// The page for contributors. It finds out how far an invitation has come, and goes on from there.
 import { Contribution } from "./contribution.js";
-import { lookAtTurn, randomToken, request } from "./contribution_client.js";
+import { insist, pause, randomToken } from "./contribution_client.js";
+import { Display } from "./contribution_display.js";
+import { Receipt, usedBefore } from "./contribution_receipt.js";
+import { recall, remember } from "./contribution_storage.js";
 import { Workers } from "./contribution_workers.js";
-import {
-  beaconFacts,
-  byId,
-  ceremonyUrl,
-  counted,
-  hashElement,
-  messageOf,
-  setText,
-  showFacts,
-  showTitle,
-  timeText,
-  verifyCommand,
-} from "./record.js";
+import { beaconFacts, byId, counted, messageOf, sentence, setText, showFacts, showTitle } from "./record.js";
 
+/** @import { Answer } from "./contribution_client.js" */
 /** @import { Status } from "./record.js" */
+/** @typedef {{status: Status, token: string, receipt: Receipt}} Visit */
+
+const CLOSED = "The ceremony accepts no more contributions.";
+/** A name from a chat or an address book brings such characters with it, and nobody can see them. */
+const INVISIBLE = /[\p{Cc}\u2028-\u202e\u2066-\u2069\ufeff]/gu;
 
 /** @param {string} id */
 const input = (id) => /** @type {HTMLInputElement} */ (byId(id));
-/** @param {string} text */
-const sentence = (text) => text && `${text[0].toUpperCase()}${text.slice(1)}${/[.?]$/.test(text) ? "" : "."}`;
+/** @param {string} trouble */
+const showTrouble = (trouble) => setText("loading", `${sentence(trouble)} This page keeps trying.`);
 
-/** @param {number} seconds */
-function durationText(seconds) {
-  if (seconds < 90) return counted(Math.max(1, Math.round(seconds)), "second");
-  return seconds < 5400 ? counted(Math.round(seconds / 60), "minute") : counted(Math.round(seconds / 3600), "hour");
-}
-
-/**
- * Reads or writes a value that outlasts this page. The page also works where storage is forbidden.
- * @type {(storage: "localStorage" | "sessionStorage", key: string, value?: string) => string}
- */
-function stored(storage, key, value) {
-  try {
-    if (value !== undefined) window[storage].setItem(key, value);
-    return window[storage].getItem(key) ?? "";
-  } catch {
-    return value ?? "";
-  }
-}
-
-/** The hashes of the contributions that this browser has made, by which it knows its own after a reload. @param {string} ceremony */
-function ownHashes(ceremony) {
-  const key = `contributions ${ceremony}`;
-  const known = new Set();
-  const has = (/** @type {string} */ hash) => known.has(hash) || stored("localStorage", key).split(" ").includes(hash);
-  const add = (/** @type {string} */ hash) => {
-    if (!has(hash)) stored("localStorage", key, `${stored("localStorage", key)} ${hash}`);
-    known.add(hash);
-  };
-  return { has, add };
-}
-
-/** Shows one contribution while it runs. */
-class Display {
-  #status;
-  #contribution;
-  #isByHand;
-  #shownEntries = 0;
-  /** The time and the progress at which the current run of turns began. @type {{at: number, fraction: number} | undefined} */
-  #pace;
-
-  /** @param {Status} status @param {Contribution} contribution @param {boolean} isByHand */
-  constructor(status, contribution, isByHand) {
-    this.#status = status;
-    this.#contribution = contribution;
-    this.#isByHand = isByHand;
-  }
-
-  update() {
-    const { answer, work, trouble } = this.#contribution;
-    const fraction = this.#fraction();
-    /** @type {HTMLProgressElement} */ (byId("progress")).value = fraction;
-    setText("notice", trouble ? `${sentence(trouble)} This page keeps trying.` : sentence(answer?.problem ?? ""));
-    const waitsForFile = this.#isByHand && answer?.state === "turn" && !work?.body;
-    if (waitsForFile && byId("upload").hidden) this.#askForFile();
-    byId("upload").hidden = !waitsForFile;
-    if (!answer?.turn) {
-      this.#pace = undefined;
-      setText("status", answer?.ahead ? `You are number ${answer.ahead + 1} in the queue.` : "Joining the queue.");
-      setText("time", answer?.wait_s ? `Your turn comes in about ${durationText(answer.wait_s)}.` : "");
-    } else if (waitsForFile) {
-      setText("status", `It is your turn with ${answer.turn.circuit}.`);
-      setText("time", `You have ${durationText(answer.turn.left_s)}, or longer if nobody is waiting.`);
-    } else {
-      const step =
-        answer.state === "checking"
-          ? "The coordinator checks your contribution to"
-          : work?.step === "upload"
-            ? "Sending your contribution to"
-            : "Contributing to";
-      setText("status", `${step} ${answer.turn.circuit}.`);
-      this.#pace ??= { at: performance.now(), fraction };
-      const speed = (fraction - this.#pace.fraction) / (performance.now() - this.#pace.at);
-      setText("time", speed > 0 && !this.#isByHand ? `About ${durationText((1 - fraction) / speed / 1000)} left.` : "");
-    }
-    this.#showReceipt();
-  }
-
-  #accepted() {
-    return [...this.#contribution.entries.values()].filter((entry) => entry.type === "contribution");
-  }
-
-  /** Returns the finished part of all circuits together. */
-  #fraction() {
-    const { answer, work, foreign } = this.#contribution;
-    const done = new Set([...this.#accepted(), ...foreign.values()].map(({ circuit }) => circuit));
-    const current = !work ? 0 : work.step === "compute" ? 0.8 * work.fraction : 0.8 + 0.2 * work.fraction;
-    let [finished, all] = [0, 0];
-    for (const { name, point_bytes } of this.#status.beginning.circuits) {
-      finished += point_bytes * (done.has(name) ? 1 : name === answer?.turn?.circuit ? current : 0);
-      all += point_bytes;
-    }
-    return finished / all;
-  }
-
-  #askForFile() {
-    const file = this.#contribution.answer?.turn?.file ?? "";
-    const [command, extension] = this.#status.beginning.phase === 2 ? ["zkey", "zkey"] : ["powersoftau", "ptau"];
-    Object.assign(byId("download"), { href: `./${encodeURIComponent(file)}`, textContent: file });
-    setText("own-command", `snarkjs ${command} contribute ${file} ${file.replace(/\.\w+$/, "")}_new.${extension}`);
-    input("file").value = "";
-    byId("work-title").focus();
-  }
-
-  #showReceipt() {
-    const entries = [...this.#contribution.entries.values()].sort((a, b) => a.number - b.number);
-    const accepted = this.#accepted();
-    if (accepted.length === 0 || entries.length === this.#shownEntries) return;
-    this.#shownEntries = entries.length;
-    showFacts(
-      "hashes",
-      accepted.map(({ position, circuit, hash }) => [`Contribution ${position} to ${circuit}`, hashElement(hash)]),
-    );
-    const text = `${JSON.stringify({ url: ceremonyUrl, entries }, null, 2)}\n`;
-    /** @type {HTMLAnchorElement} */ (byId("save")).href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
-    const { beginning } = this.#status;
-    // After a reload, only the missing input proof tells that a key came from another program.
-    const isByHand = beginning.phase === 2 ? accepted.some(({ delta_g2 }) => !delta_g2) : this.#isByHand;
-    const keys = isByHand && beginning.phase === 2 ? " --zkey YOUR_DOWNLOADS" : "";
-    setText("command", verifyCommand(beginning) + keys);
-    setText(
-      "receipt-text",
-      isByHand ? `Compare each hash with the one that snarkjs has printed.${keys && " Keep the keys that you have downloaded."}` : "",
-    );
-    byId("receipt").hidden = false;
-  }
-}
-
-/** Says how a contribution has ended. @type {(contribution: Contribution) => void} */
-function showEnd({ answer, foreign }) {
-  const [other] = foreign.values();
-  if (other) {
-    const who = other.name ? ` by "${other.name}"` : "";
-    setText("problem", `This invitation was used before${who}, on ${timeText(other.time)}. If that was not you, tell the organiser.`);
+/** Says how a contribution has ended. @type {(answer: Answer | undefined, receipt: Receipt) => void} */
+function showEnd(answer, receipt) {
+  if (receipt.foreign.length > 0) {
+    byId("problem").replaceChildren(...usedBefore(receipt.foreign[0]));
   } else if (answer?.state === "closed") {
-    setText("problem", "The ceremony accepts no more contributions.");
+    setText("problem", CLOSED);
   } else {
-    setText("receipt-title", "Thank you. You have contributed");
+    setText("receipt-title", receipt.hasOwn ? "Thank you. You have contributed" : "This invitation has made all its contributions");
     byId("receipt-title").focus();
   }
 }
 
-/** @type {(status: Status, token: string, starting: Promise<Workers | undefined> | undefined) => Promise<void>} */
-async function contribute(status, token, starting) {
+/** @type {(visit: Visit, starting: Promise<Workers> | undefined) => Promise<void>} */
+async function contribute({ status, token, receipt }, starting) {
   const typed = input("entropy").value;
   input("entropy").value = "";
   byId("start").hidden = true;
@@ -177,18 +45,10 @@ async function contribute(status, token, starting) {
     const workers = await starting?.catch((error) => {
       throw new Error(`this browser cannot run the WebAssembly (${messageOf(error)}). Try another one, or use snarkjs`);
     });
-    const { beginning, id } = status;
-    const name = input("name").value.trim();
-    const contribution = new Contribution({
-      token,
-      name,
-      typed,
-      beginning,
-      workers,
-      hashes: ownHashes(id),
-      onChange: () => display.update(),
-    });
-    const display = new Display(status, contribution, !workers);
+    const name = input("name").value.replace(INVISIBLE, "").trim();
+    const { beginning } = status;
+    const contribution = new Contribution({ token, name, typed, beginning, workers, receipt, onChange: () => display.update() });
+    const display = new Display(beginning, contribution, receipt, !workers);
     byId("upload").onsubmit = (event) => {
       event.preventDefault();
       const file = input("file").files?.[0];
@@ -206,7 +66,7 @@ async function contribute(status, token, starting) {
     void stayAwake();
     display.update();
     await contribution.run();
-    showEnd(contribution);
+    showEnd(contribution.answer, receipt);
   } catch (error) {
     setText("problem", sentence(messageOf(error)));
     byId("start").hidden = false;
@@ -217,49 +77,79 @@ async function contribute(status, token, starting) {
   }
 }
 
-async function load() {
-  /** @type {Status} */
-  const status = await (await request("api/status")).json();
-  const { beginning, admission } = status;
-  showTitle(beginning);
-  // Mail and chats add punctuation to the end of a link.
-  const invitation = location.hash.slice(1).replace(/[.,;!)>]+$/, "");
-  if (!invitation && admission === "invitation") throw new Error("you need an invitation. Open the whole link that you were sent");
-  const knownToken = invitation || stored("sessionStorage", status.id);
-  const token = knownToken || randomToken();
-  // Somebody who only reads the page of an open ceremony does not count as a contributor.
-  const known = knownToken || admission === "login" ? await lookAtTurn(token) : undefined;
-  if (known?.name) Object.assign(input("name"), { value: known.name, readOnly: true });
-  const megabytes = beginning.circuits.reduce((sum, { point_bytes }) => sum + point_bytes, 0) / 1e6;
+/** Asks about an invitation without joining the queue, and waits for the check of an earlier upload. @param {string} token */
+async function look(token) {
+  for (let count = 0; ; await pause(count++)) {
+    /** @type {Answer} */
+    const answer = await insist("api/turn", { "X-Invitation": token }, showTrouble);
+    if (answer.state !== "checking") return answer;
+    setText("loading", `The coordinator checks your contribution to ${answer.turn?.circuit}.`);
+  }
+}
+
+/** In an open ceremony, a random token says who we are. @param {Visit} visit */
+function keepToken({ status, token }) {
+  if (status.admission !== "open") return;
+  remember(`token ${status.id}`, token);
+  Object.assign(byId("resume"), { href: `#${token}` });
+  Object.assign(byId("anew"), { href: `#${randomToken()}` });
+  byId("own-link").hidden = false;
+}
+
+/** @type {(visit: Visit, known: Answer | undefined) => void} */
+function showForm(visit, known) {
+  const { beginning, waiting, announcement, has_webassembly } = visit.status;
+  if (known)
+    Object.assign(input("name"), {
+      value: known.name ?? (known.is_name_fixed ? "" : visit.receipt.lastName),
+      readOnly: known.is_name_fixed,
+    });
+  const done = new Set(visit.receipt.contributions.map(({ circuit }) => circuit));
+  const rest = beginning.circuits.filter(({ name }) => !done.has(name));
+  const megabytes = rest.reduce((sum, { point_bytes }) => sum + point_bytes, 0) / 1e6;
   showFacts("facts", [
-    [beginning.phase === 2 ? "Circuits" : "File", beginning.circuits.map(({ name }) => name).join(", ")],
+    ["Done", done.size > 0 ? `${done.size} of ${beginning.circuits.length} circuits` : ""],
+    [beginning.phase === 1 ? "File" : done.size > 0 ? "Still to do" : "Circuits", rest.map(({ name }) => name).join(", ")],
+    ["Your turn", known?.turn ? `It is still your turn with ${known.turn.circuit}.` : ""],
     ["To download, and as much to upload", `${megabytes.toFixed(megabytes < 10 ? 2 : 0)} MB`],
-    ["In the queue", counted(status.waiting, "contributor")],
-    ...beaconFacts(status.announcement),
+    ["In the queue", counted(waiting, "contributor")],
+    ...beaconFacts(announcement),
   ]);
-  if (status.state !== "open") setText("problem", "The ceremony accepts no more contributions.");
-  else if (!status.has_webassembly) setText("problem", "This coordinator was built without WebAssembly. Use snarkjs or zkp.");
-  input("contribute").hidden = input("contribute").disabled = !status.has_webassembly;
+  if (!has_webassembly) setText("problem", "This coordinator was built without WebAssembly. Use snarkjs or zkp.");
+  input("contribute").hidden = input("contribute").disabled = !has_webassembly;
 
   // The module loads while the user types. If that fails, a click tries once more.
-  let starting = status.has_webassembly ? Workers.start(beginning) : undefined;
+  let starting = has_webassembly ? Workers.start(beginning) : undefined;
   starting?.catch(() => {});
   byId("form").onsubmit = (event) => {
     event.preventDefault();
-    if (!invitation) stored("sessionStorage", status.id, token);
+    keepToken(visit);
     starting = starting?.catch(() => Workers.start(beginning));
-    void contribute(status, token, event.submitter === byId("by-hand") ? undefined : starting);
+    void contribute(visit, event.submitter === byId("by-hand") ? undefined : starting);
   };
-  // With a used link, this only shows the receipt, or who has used it.
-  if (known?.state === "done")
-    void contribute(
-      status,
-      token,
-      starting?.catch(() => undefined),
-    );
-  else byId("start").hidden = false;
+  byId("start").hidden = false;
+}
+
+async function load() {
+  /** @type {Status} */
+  const status = await insist("api/status", {}, showTrouble);
+  showTitle(status.beginning);
+  // Mail and chats add punctuation to the end of a link.
+  const invitation = location.hash.slice(1).replace(/[.,;!)>]+$/, "");
+  if (!invitation && status.admission === "invitation") throw new Error("you need an invitation. Open the whole link that you were sent");
+  const knownToken = invitation || recall(`token ${status.id}`);
+  const visit = { status, token: knownToken || randomToken(), receipt: new Receipt(status) };
+  // Somebody who only reads the page of an open ceremony does not count as a contributor.
+  const known = knownToken || status.admission === "login" ? await look(visit.token) : undefined;
+  if (known) visit.receipt.take(known, true);
+  if (visit.receipt.contributions.length > 0) keepToken(visit);
+  if (known?.state === "done") showEnd(known, visit.receipt);
+  else if (["closed", "finished"].includes(status.state)) setText("problem", CLOSED);
+  else showForm(visit, known);
 }
 
 byId("insecure").hidden = isSecureContext;
 addEventListener("hashchange", () => location.reload());
-load().catch((error) => setText("problem", sentence(messageOf(error))));
+load()
+  .catch((error) => setText("problem", sentence(messageOf(error))))
+  .finally(() => setText("loading", ""));

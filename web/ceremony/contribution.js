@@ -3,13 +3,14 @@
 import { Client, pause, RequestError } from "./contribution_client.js";
 
 /** @import { Answer, Turn } from "./contribution_client.js" */
+/** @import { Receipt } from "./contribution_receipt.js" */
 /** @import { Workers } from "./contribution_workers.js" */
-/** @import { Beginning, Contribution as Accepted, Entry } from "./record.js" */
+/** @import { Beginning } from "./record.js" */
 
 /**
- * Without `workers`, the user makes the files with another program. `hashes` has those of this browser's contributions.
- * @typedef {{token: string, name: string, typed: string, beginning: Beginning, workers?: Workers,
- *   hashes: {has: (hash: string) => boolean, add: (hash: string) => void}, onChange: () => void}} Options
+ * Without `workers`, the user makes the files with another program.
+ * @typedef {{token: string, name: string, typed: string, beginning: Beginning, workers?: Workers, receipt: Receipt,
+ *   onChange: () => void}} Options
  */
 
 /** What has been done for one position in one circuit. It outlasts a lost turn, in case we get the same one again. */
@@ -17,6 +18,8 @@ class Work {
   /** @type {Blob | undefined} */
   body;
   wasSent = false;
+  /** The coordinator had refused so many files in this turn before `body`. */
+  refusals = 0;
   /** It is set while the work runs. @type {AbortController | undefined} */
   running;
   /** @type {"compute" | "upload"} */
@@ -34,10 +37,6 @@ export class Contribution {
   answer;
   /** @type {Work | undefined} */
   work;
-  /** The entries of the receipt, by their numbers. @type {Map<number, Entry>} */
-  entries = new Map();
-  /** Somebody else has made these with our invitation. @type {Map<number, Accepted>} */
-  foreign = new Map();
   /** Says why we are trying again. */
   trouble = "";
 
@@ -46,8 +45,6 @@ export class Contribution {
   #poll = new AbortController();
   #wantsAnswerNow = false;
   #workFailures = 0;
-  /** The turns for which the user has sent a file. @type {Set<string>} */
-  #sentByHand = new Set();
   /** The hashes of our contributions to keys. @type {Set<string>} */
   #withInputProof = new Set();
   /** @type {unknown} */
@@ -57,7 +54,6 @@ export class Contribution {
   constructor(options) {
     this.#options = options;
     this.#client = new Client(options.token);
-    this.entries.set(1, options.beginning);
   }
 
   /** Ends when nothing is left to do. */
@@ -83,15 +79,18 @@ export class Contribution {
     }
   }
 
+  /** A turn by hand outlasts the page, because its work does. */
   leave() {
-    if (this.answer && this.answer.state !== "done") this.#client.leave();
+    const keepsTurn = !this.#options.workers && this.answer?.turn;
+    if (this.answer && this.answer.state !== "done" && !keepsTurn) this.#client.leave();
   }
 
   /** Sends a file that the user has made for the current turn. @param {Blob} file */
   send(file) {
-    if (!this.work || this.work.running) return;
-    Object.assign(this.work, { body: file, wasSent: false });
-    this.#sentByHand.add(this.work.key);
+    const turn = this.answer?.turn;
+    if (!turn || !this.work || this.work.running) return;
+    Object.assign(this.work, { body: file, wasSent: false, refusals: turn.refusals });
+    this.#options.receipt.expect(turn);
     this.#askAgain();
   }
 
@@ -113,10 +112,8 @@ export class Contribution {
   #take(answer) {
     this.answer = answer;
     if (this.#workFailures === 0) this.trouble = "";
+    this.#options.receipt.take(answer, false);
     for (const entry of answer.entries ?? []) {
-      if (entry.type === "contribution" && this.#sentByHand.has(`${entry.circuit} ${entry.position}`)) this.#options.hashes.add(entry.hash);
-      if (entry.type === "contribution" && !this.#options.hashes.has(entry.hash)) this.foreign.set(entry.number, entry);
-      else this.entries.set(entry.number, entry);
       if (entry.type === "contribution" && this.#withInputProof.has(entry.hash) && !entry.delta_g2)
         throw new Error("the coordinator has left out your input proof, so it may have sent you wrong points. Do not trust this ceremony");
     }
@@ -125,13 +122,15 @@ export class Contribution {
     if (wanted?.key !== this.work?.key) this.work?.running?.abort();
     if (!answer.turn || !wanted) return;
     if (wanted.key !== this.work?.key) this.work = wanted;
+    // The answer to a wrong file can get lost.
+    if (!this.#options.workers && answer.turn.refusals > this.work.refusals && !this.work.running) this.work.body = undefined;
     if (!this.work.running && (this.work.body || this.#options.workers)) void this.#do(this.work, answer.turn);
   }
 
   /** @type {(work: Work, turn: Turn) => Promise<void>} */
   async #do(work, turn) {
     const { signal } = (work.running = new AbortController());
-    const { beginning, workers, typed, hashes, onChange } = this.#options;
+    const { beginning, workers, typed, receipt, onChange } = this.#options;
     /** @type {(step: Work["step"]) => (fraction: number) => void} */
     const progressOf = (step) => (fraction) => {
       Object.assign(work, { step, fraction });
@@ -149,7 +148,7 @@ export class Contribution {
           onProgress: progressOf("compute"),
           signal,
         });
-        hashes.add(hash);
+        receipt.expect(hash);
         if (beginning.phase === 2) this.#withInputProof.add(hash);
         work.body = body;
       }

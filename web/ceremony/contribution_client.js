@@ -2,10 +2,13 @@
 import { digitsOf } from "./contribution_workers.js";
 
 /** @import { Entry } from "./record.js" */
-/** @typedef {{circuit: string, position: number, file: string, head_bytes: number, received_bytes: number, left_s: number}} Turn */
 /**
- * @typedef {{state: "waiting" | "turn" | "checking" | "done" | "closed", revision: string, name?: string, problem?: string, ahead?: number,
- *   wait_s?: number, turn?: Turn, entries?: Entry[]}} Answer
+ * @typedef {{circuit: string, position: number, file: string, head_bytes: number, received_bytes: number, left_s: number,
+ *   refusals: number}} Turn
+ */
+/**
+ * @typedef {{state: "waiting" | "turn" | "checking" | "done" | "closed", revision: string, contributor: string, name?: string,
+ *   is_name_fixed: boolean, problem?: string, ahead?: number, wait_s?: number, turn?: Turn, entries?: Entry[]}} Answer
  */
 
 export const randomToken = () => digitsOf(crypto.getRandomValues(new Uint8Array(16)));
@@ -33,7 +36,7 @@ export async function pause(failures, signal) {
 }
 
 /** @type {(path: string, options?: RequestInit) => Promise<Response>} */
-export async function request(path, options = {}) {
+async function request(path, options = {}) {
   const response = await fetch(path, { cache: "no-store", ...options }).catch(() => {
     options.signal?.throwIfAborted();
     throw new RequestError(0, NO_ANSWER);
@@ -45,13 +48,18 @@ export async function request(path, options = {}) {
   throw new RequestError(response.status, problem.detail ?? `the server answers with the status ${response.status}`);
 }
 
-/** Asks about an invitation without joining the queue, and throws if it is refused. @type {(token: string) => Promise<Answer | undefined>} */
-export async function lookAtTurn(token) {
-  try {
-    return await (await request("api/turn", { headers: { "X-Invitation": token } })).json();
-  } catch (error) {
-    if (error instanceof RequestError && !error.mayPass) throw error;
-    return undefined;
+/**
+ * Gets JSON, and tries again while that can help. `onTrouble` gets the cause of each failure.
+ * @type {<Value>(path: string, headers: Record<string, string>, onTrouble: (text: string) => void) => Promise<Value>}
+ */
+export async function insist(path, headers, onTrouble) {
+  for (let failures = 0; ; await pause(failures++)) {
+    try {
+      return await (await request(path, { headers })).json();
+    } catch (error) {
+      if (error instanceof RequestError && !error.mayPass) throw error;
+      onTrouble(error instanceof RequestError ? error.message : NO_ANSWER);
+    }
   }
 }
 

@@ -8,7 +8,10 @@
  *   circuits: Circuit[]}} Beginning
  */
 /** @typedef {Signed & {type: "announcement", beacon: string, ends?: string}} Announcement */
-/** @typedef {Signed & {type: "contribution", circuit: string, position: number, name: string, hash: string, delta_g2?: string}} Contribution */
+/**
+ * @typedef {Signed & {type: "contribution", circuit: string, position: number, name: string, hash: string, delta_g2?: string,
+ *   taken_over?: true}} Contribution
+ */
 /** @typedef {Signed & {type: "ending", beacon: string, files: Record<string, Digest>}} Ending */
 /** @typedef {Beginning | Announcement | Contribution | Ending} Entry */
 /**
@@ -50,6 +53,12 @@ export function showTitle({ title, description }) {
   setText("title", title);
   setText("description", description);
 }
+
+/** Keeps a right-to-left name from changing the order of the words around it. @param {{name: string}} contribution */
+export const nameElement = ({ name }) => element("bdi", {}, name || "No name");
+
+/** @param {string} text */
+export const sentence = (text) => text && `${text[0].toUpperCase()}${text.slice(1)}${/[.?]$/.test(text) ? "" : "."}`;
 
 /** @param {string} time */
 export const timeText = (time) => new Date(time).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "long" });

@@ -56,6 +56,7 @@ base::Result<TurnAnswer> TurnAnswer::from_json(const nlohmann::json& answer,
   TurnAnswer read{.state = text_of(answer, "state"),
                   .revision = text_of(answer, "revision"),
                   .problem = text_of(answer, "problem"),
+                  .name = text_of(answer, "name"),
                   .ahead = number_of(answer, "ahead"),
                   .wait = std::chrono::seconds(number_of(answer, "wait_s", kMaxSeconds)),
                   .silence = std::chrono::seconds(

@@ -7,11 +7,19 @@
 #include "base/hex.h"
 #include "ceremony/contributor/turn.h"
 #include "ceremony/invitations.h"
+#include "ceremony/public_files.h"
 #include "cli/output/answer.h"
+#include "cli/output/table.h"
 #include "files/user_file.h"
 
 namespace zkp::ceremony::contributor {
 namespace {
+
+constexpr const char* kTellOrganiser = "If that was not you, tell the organiser";
+
+std::string use_of(const Entry& entry) {
+  return fmt::format("{} at {}", describe(*entry.as<Contribution>()), base::to_rfc3339(entry.time));
+}
 
 // Reads the receipt of an earlier run, and never replaces another file.
 base::Result<TurnReceipt> open_receipt(const std::filesystem::path& path,
@@ -42,6 +50,36 @@ bool is_complete(const TurnReceipt& receipt, const Beginning& beginning) {
                              [&](const auto& circuit) { return has_circuit(receipt, circuit); });
 }
 
+// After a restore from a backup, the record can lack entries that the coordinator has signed. They
+// move to another receipt, which proves that, and the contributor can take those turns again.
+base::Status set_aside_dropped(TurnReceipt& receipt, const RemoteCeremony& remote,
+                               const ContributeOptions& options, const prover::Job& job) {
+  if (receipt.entries.size() <= 1) return {};
+  ZKP_TRY(const Record record, read_record(remote.files(job)));
+  const auto is_dropped = [&](const Entry& entry) {
+    return entry.number > record.entries().size() ||
+           record.entries()[entry.number - 1].hash != entry.hash;
+  };
+  const auto first = std::ranges::find_if(receipt.entries, is_dropped);
+  if (first == receipt.entries.end()) return {};
+  std::filesystem::path kept = options.receipt;
+  kept.replace_extension(fmt::format("dropped-{:.8}.json", first->hash));
+  ZKP_CHECK(base::write_file(kept, base::as_bytes(receipt.text())));
+  for (const Entry& entry : receipt.entries) {
+    if (!is_dropped(entry)) continue;
+    const Contribution* const contribution = entry.as<Contribution>();
+    options.say(fmt::format("The record no longer has {}.",
+                            contribution != nullptr ? describe(*contribution) : "an announcement"));
+  }
+  options.say(
+      fmt::format("Ask the organiser whether a backup was restored. {} proves what was signed.",
+                  kept.string()));
+  std::erase_if(receipt.entries, is_dropped);
+  std::erase_if(receipt.recalled,
+                [&](const auto& hash) { return record.find_contribution(hash) == nullptr; });
+  return {};
+}
+
 class Participation {
  public:
   Participation(TurnWork::Context context, const ContributeOptions& options, TurnReceipt receipt)
@@ -56,7 +94,9 @@ class Participation {
                                               .timeout_s = 2,
                                               .headers = context_.headers}));
     }
-    if (receipt_.sent.empty() && std::ranges::none_of(receipt_.entries, &Entry::as<Contribution>)) {
+    const bool is_empty =
+        receipt_.sent.empty() && std::ranges::none_of(receipt_.entries, &Entry::as<Contribution>);
+    if (is_empty || (was_used_up() && !options_.wants_receipt)) {
       static_cast<void>(base::remove_file(options_.receipt));
     }
     ZKP_CHECK(status);
@@ -86,7 +126,8 @@ class Participation {
 
   // No answer has the revision "none", so a request with it is not held.
   [[nodiscard]] io::HttpRequest visit(bool wants_answer_now) const {
-    nlohmann::json body{{"name", options_.name}};
+    nlohmann::json body = nlohmann::json::object();
+    if (!options_.name.empty()) body["name"] = options_.name;
     if (!revision_.empty()) body["after"] = wants_answer_now ? "none" : revision_;
     return {.method = "POST",
             .target = "/api/turn",
@@ -98,15 +139,19 @@ class Participation {
   // Returns whether nothing is left to do.
   base::Result<bool> act_on(const nlohmann::json& json, std::optional<nlohmann::json>& next) {
     ZKP_TRY(const TurnAnswer answer, TurnAnswer::from_json(json, context_.beginning));
-    revision_ = answer.revision;
-    for (const Entry& entry : answer.entries) ZKP_CHECK(take_entry(entry));
+    const bool is_first = std::exchange(revision_, answer.revision).empty();
+    // An entry that could stand in the place of one that we have sent is never taken for the user's.
+    const bool may_recall = is_first && receipt_.sent.empty() && answer.state != "closed";
+    for (const Entry& entry : answer.entries) ZKP_CHECK(take_entry(entry, may_recall));
+    if (is_first && answer.state != "done" && answer.name != cli::printable(options_.name))
+      options_.say(fmt::format("This invitation has the name \"{}\" already.", answer.name));
     if (answer.state == "done") return true;
     if (answer.state == "closed") {
       return base::Error{base::ErrorCode::failed_precondition,
                          "the ceremony accepts no more contributions"};
     }
     if (std::exchange(problem_, answer.problem) != answer.problem && !answer.problem.empty()) {
-      options_.say("You are in the queue again: " + answer.problem);
+      options_.say("The coordinator says: " + answer.problem);
     }
     if (answer.state == "waiting" && std::exchange(ahead_, answer.ahead) != answer.ahead) {
       options_.say(fmt::format(
@@ -122,6 +167,8 @@ class Participation {
   base::Result<nlohmann::json> take_turn(const TurnAnswer& answer) {
     ahead_ = SIZE_MAX;
     const Track& circuit = context_.beginning.circuits[answer.turn->circuit];
+    if (has_circuit(receipt_, circuit))
+      ZKP_CHECK(set_aside_dropped(receipt_, context_.remote, options_, context_.job));
     if (has_circuit(receipt_, circuit)) {
       return base::Error{base::ErrorCode::failed_precondition,
                          fmt::format("the coordinator asks for a contribution to {}, but {} has "
@@ -146,13 +193,19 @@ class Participation {
     return work_->send(was_sent ? answer.turn->received_bytes : 0);
   }
 
-  base::Status take_entry(const Entry& entry) {
+  base::Status take_entry(const Entry& entry, bool may_recall) {
     if (std::ranges::count(receipt_.entries, entry.hash, &Entry::hash) > 0) return {};
     const Contribution* const contribution = entry.as<Contribution>();
     if (contribution != nullptr && std::ranges::count(receipt_.sent, contribution->hash) == 0) {
-      foreign_.insert(
-          fmt::format("{} at {}", describe(*contribution), base::to_rfc3339(entry.time)));
-      return {};
+      if (!may_recall) {
+        foreign_.insert(use_of(entry));
+        return {};
+      }
+      options_.say(fmt::format("The invitation was used before, for {}. {}.", use_of(entry),
+                               kTellOrganiser));
+      receipt_.recalled.push_back(contribution->hash);
+      receipt_.add(entry);
+      return save_receipt();
     }
     if (contribution != nullptr && context_.beginning.phase == Phase::key &&
         contribution->delta_g2.empty()) {
@@ -168,13 +221,23 @@ class Participation {
     return save_receipt();
   }
 
+  [[nodiscard]] bool was_used_up() const {
+    return receipt_.recalled.size() == context_.beginning.circuits.size();
+  }
+
   [[nodiscard]] base::Status check_outcome() const {
     if (!foreign_.empty()) {
       return base::Error{
           base::ErrorCode::conflict,
-          fmt::format(
-              "the invitation was used before, for {}{}. If that was not you, tell the organiser",
-              *foreign_.begin(), foreign_.size() > 1 ? " and others" : "")};
+          fmt::format("the invitation was used before, for {}{}. {}", *foreign_.begin(),
+                      foreign_.size() > 1 ? " and others" : "", kTellOrganiser)};
+    }
+    if (was_used_up()) {
+      return base::Error{
+          base::ErrorCode::conflict,
+          fmt::format("the invitation was used before, so nothing was contributed. {}",
+                      options_.wants_receipt ? options_.receipt.string() + " has its receipt"
+                                             : "--receipt FILE saves its receipt")};
     }
     if (!is_complete(receipt_, context_.beginning)) {
       return base::Error{
@@ -210,7 +273,8 @@ base::Result<TurnReceipt> contribute(const RemoteCeremony& remote, const Ceremon
   const Beginning& beginning = status.beginning();
   ZKP_TRY(const auto* hosting, hosting_of(beginning));
   ZKP_TRY(TurnReceipt receipt, open_receipt(options.receipt, status));
-  if (is_complete(receipt, beginning)) {
+  ZKP_CHECK(set_aside_dropped(receipt, remote, options, job));
+  if (is_complete(receipt, beginning) && receipt.recalled.size() < beginning.circuits.size()) {
     const auto is_own = [&](const Entry& entry) {
       const Contribution* const contribution = entry.as<Contribution>();
       return contribution != nullptr && contribution->contributor == contributor_of(options.token);

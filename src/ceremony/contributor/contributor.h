@@ -12,6 +12,7 @@ struct ContributeOptions {
   std::string token, name, entropy;
   std::filesystem::path receipt;
   std::function<void(const std::string& line)> say;  // It tells the user what happens.
+  bool wants_receipt = false;  // If set, the receipt is saved even for a link that is used up.
 };
 
 // Waits for a turn with each circuit, and contributes. It outlasts restarts of the coordinator and

@@ -136,12 +136,14 @@ Contribution read_contribution(const Members& in) {
   constexpr std::size_t kContributorBytes = 16, kMaxPointBytes = 192;
   Contribution contribution{
       .circuit = in.text("circuit", kMaxTitleBytes),
-      .position = in.number("position", kMaxContributionsPerFile),
+      .position = static_cast<std::size_t>(in.number("position", kMaxContributionsPerFile)),
       .name = in.text("name"),
       .contributor = in.hex("contributor", kContributorBytes),
       .hash = in.hex("hash", kHashBytes),
       .delta_g2 = in.has("delta_g2") ? in.hex("delta_g2", 1, kMaxPointBytes) : ""};
   in.check(check_contributor_name(contribution.name));
+  if (in.has("file")) contribution.file = in.digest("file");
+  contribution.is_taken_over = in.has("taken_over");
   return contribution;
 }
 
@@ -195,6 +197,8 @@ Json json_of(const Contribution& contribution) {
               {"contributor", contribution.contributor},
               {"hash", contribution.hash}};
   if (!contribution.delta_g2.empty()) object["delta_g2"] = contribution.delta_g2;
+  if (contribution.file) object["file"] = json_of(*contribution.file);
+  if (contribution.is_taken_over) object["taken_over"] = true;
   return object;
 }
 
@@ -229,7 +233,7 @@ base::Result<Entry> Entry::from_json(const Json& object) {
   } else {
     in.fail("type", "that of an entry of a ceremony's record");
   }
-  entry.number = in.number("number", 2 * kMaxEntries);
+  entry.number = static_cast<std::size_t>(in.number("number", 2 * kMaxEntries));
   entry.time = in.time("time");
   if (entry.number > 1) entry.previous = in.hex("previous", kDigestBytes);
   entry.signature = in.hex("signature", base::ed25519::kSignatureBytes);
@@ -267,6 +271,11 @@ nlohmann::ordered_json Entry::json() const {
   object.update(sorted);
   object["signature"] = signature;
   return object;
+}
+
+std::string_view without_torn_line(std::string_view text) {
+  const std::size_t last = text.rfind('\n') + 1;
+  return base::parse_json(text.substr(last)).ok() ? text : text.substr(0, last);
 }
 
 base::Result<std::vector<Entry>> parse_entry_lines(std::string_view text) {

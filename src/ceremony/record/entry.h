@@ -62,9 +62,11 @@ struct Contribution {
   std::string circuit;
   std::size_t position = 0;  // The contributions to each circuit are numbered from 1.
   std::string name;
-  std::string contributor;  // A hash of the invitation or the login.
-  std::string hash;         // The hash that snarkjs prints.
-  std::string delta_g2;     // If it is not empty, the contribution has an input proof.
+  std::string contributor;              // A hash of the invitation or the login.
+  std::string hash;                     // The hash that snarkjs prints.
+  std::string delta_g2;                 // If it is not empty, the contribution has an input proof.
+  std::optional<FileDigest> file = {};  // The file after it. Records of release 5 lack this.
+  bool is_taken_over = false;           // It was made before this record began.
 };
 
 // The last entry, unless another one corrects it.
@@ -101,5 +103,7 @@ struct Entry {
 
 // Reads one entry from each line that is not blank. Errors name the line.
 base::Result<std::vector<Entry>> parse_entry_lines(std::string_view text);
+// Returns the text without its last line, if that is neither ended nor a whole JSON value.
+std::string_view without_torn_line(std::string_view text);
 
 }  // namespace zkp::ceremony

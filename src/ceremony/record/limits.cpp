@@ -28,8 +28,9 @@ base::Status check_text(std::string_view text, std::size_t max_bytes, std::strin
   if (text.size() > max_bytes) {
     return wrong(fmt::format("has {} bytes, want at most {}", text.size(), max_bytes));
   }
-  for (const auto* next = text.begin(); next != text.end();) {
-    const utf::code_point code = utf::utf_traits<char>::decode(next, text.end());
+  const char* const end = text.data() + text.size();
+  for (const char* next = text.data(); next != end;) {
+    const utf::code_point code = utf::utf_traits<char>::decode(next, end);
     if (code == utf::illegal || code == utf::incomplete) return wrong("is not UTF-8");
     if (is_unfit_for_a_line(code))
       return wrong(fmt::format("has the control character U+{:04X}", code));
@@ -40,6 +41,16 @@ base::Status check_text(std::string_view text, std::size_t max_bytes, std::strin
 base::Status check_contributor_name(std::string_view name) {
   ZKP_CHECK(check_text(name, kMaxDescriptionBytes, "the name"));
   return prover::tools::trusted_setup::check_parameters({.name = std::string(name), .beacon = {}});
+}
+
+std::string without_direction_marks(std::string name) {
+  for (const char* mark :
+       {"\xe2\x80\xaa", "\xe2\x80\xab", "\xe2\x80\xac", "\xe2\x80\xad", "\xe2\x80\xae",
+        "\xe2\x81\xa6", "\xe2\x81\xa7", "\xe2\x81\xa8", "\xe2\x81\xa9", "\xef\xbb\xbf"}) {
+    for (std::size_t at = name.find(mark); at != name.npos; at = name.find(mark, at))
+      name.erase(at, 3);
+  }
+  return name;
 }
 
 base::Status check_circuit_name(std::string_view name) {

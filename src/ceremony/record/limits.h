@@ -22,6 +22,8 @@ inline constexpr std::size_t kMaxTitleBytes = 200, kMaxDescriptionBytes = 2000;
 base::Status check_text(std::string_view text, std::size_t max_bytes, std::string_view what);
 // A contributor's name must also fit into a .zkey. It may be empty.
 base::Status check_contributor_name(std::string_view name);
+// Removes the invisible marks of direction that come with a name from a chat or an address book.
+std::string without_direction_marks(std::string name);
 // The name of a circuit becomes a part of files' names and of URLs.
 base::Status check_circuit_name(std::string_view name);
 

@@ -1,4 +1,4 @@
-#include "ceremony/record/receipt.h"
+#include "ceremony/record/verdict.h"
 
 // Reads any text as a receipt, which includes single entries and whole records. What is accepted
 // must be read back from its usual form.
@@ -10,6 +10,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   ZKP_ASSERT(std::ranges::equal(again.entries, receipt->entries, {}, &Entry::hash, &Entry::hash));
   Record record;
   static_cast<void>(record.extend(receipt->entries));
-  if (!record.entries().empty()) static_cast<void>(compare(*receipt, record));
+  if (!record.entries().empty()) static_cast<void>(judge(*receipt, record));
   return 0;
 }

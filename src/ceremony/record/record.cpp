@@ -25,6 +25,7 @@ std::optional<Fault> Record::extend(std::vector<Entry> entries) {
     if (const auto* contribution = entry.as<Contribution>()) {
       by_circuit_[find_circuit(contribution->circuit).value()].push_back(&entry);
       by_contributor_[contribution->contributor].push_back(&entry);
+      by_hash_[contribution->hash] = contribution;
     }
   }
   return {};
@@ -92,6 +93,11 @@ std::optional<std::size_t> Record::find_circuit(std::string_view name) const {
 Record::Entries Record::contributions_of(const std::string& contributor) const {
   const auto found = by_contributor_.find(contributor);
   return found == by_contributor_.end() ? Entries() : found->second;
+}
+
+const Contribution* Record::find_contribution(const std::string& hash) const {
+  const auto found = by_hash_.find(hash);
+  return found == by_hash_.end() ? nullptr : found->second;
 }
 
 bool Record::has_ended(base::Time now) const {

@@ -42,6 +42,9 @@ class Record {
   [[nodiscard]] Entries contributions_of(const std::string& contributor) const;
   [[nodiscard]] std::size_t contributor_count() const { return by_contributor_.size(); }
 
+  // Returns the contribution with this hash, or null.
+  [[nodiscard]] const Contribution* find_contribution(const std::string& hash) const;
+
   // Returns whether the ceremony neither is finished nor has reached its announced end or a limit.
   [[nodiscard]] bool is_open(base::Time now) const;
 
@@ -54,6 +57,7 @@ class Record {
   const Entry* ending_ = nullptr;
   std::vector<std::vector<const Entry*>> by_circuit_;
   std::unordered_map<std::string, std::vector<const Entry*>> by_contributor_;
+  std::unordered_map<std::string, const Contribution*> by_hash_;
 };
 
 // Returns a text such as: contribution 3 to vote by "Alice"

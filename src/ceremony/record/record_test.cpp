@@ -2,8 +2,8 @@
 
 #include "base/hex.h"
 #include "ceremony/record/limits.h"
-#include "ceremony/record/receipt.h"
 #include "ceremony/record/test_records.h"
+#include "ceremony/record/verdict.h"
 
 namespace zkp::ceremony::record_test {
 namespace {
@@ -45,7 +45,7 @@ std::vector<std::string> faults_of(const std::string& receipt, std::vector<Entry
   Record record;
   EXPECT_FALSE(record.extend(std::move(entries)));
   std::vector<std::string> kinds;
-  for (const Fault& fault : compare(TurnReceipt::parse(receipt).value(), record).faults) {
+  for (const Fault& fault : judge(TurnReceipt::parse(receipt).value(), record).faults) {
     kinds.emplace_back(fault.kind);
   }
   return kinds;
@@ -108,7 +108,7 @@ TEST(Record, AHashOfAnotherLengthIsRefused) {
 TEST(Receipt, HasTheSameEffectInEachForm) {
   const std::vector<Entry> seen = entries_by({1});
   const std::string hash = digits_of(1, 128);
-  std::string printed = "Circuit Hash:\n" + digits_of(7, 128) + "\nContribution Hash:";
+  std::string printed = "Circuit Hash:\n" + std::string(128, '0') + "\nContribution Hash:";
   for (std::size_t i = 0; i < hash.size(); i += 8) printed += "\t" + hash.substr(i, 8);
   for (const std::string& text :
        {TurnReceipt{.entries = seen}.text(), lines_of(seen), seen.back().json().dump(2), printed,
@@ -122,6 +122,72 @@ TEST(Receipt, HasTheSameEffectInEachForm) {
               testing::ElementsAre("reordered_contribution", "two_histories"));
   EXPECT_FALSE(TurnReceipt::parse(hash.substr(1)).ok());
   EXPECT_FALSE(TurnReceipt::parse(TurnReceipt{.entries = seen}.text().substr(1)).ok());
+}
+
+TEST(Receipt, NoHashInATextIsSkipped) {
+  const std::string first = "Box: " + digits_of(1, 128) + "\n", hash = digits_of(2, 128);
+  for (const std::string& second :
+       {"tile_circuit: " + hash, "Circuit Hash: " + hash, "My challenge was " + hash,
+        hash.substr(0, 70) + "\r\n" + hash.substr(70),
+        hash.substr(0, 125) + "=\n> " + hash.substr(125), R"({"tile": ")" + hash + R"("})",
+        "{a} has my signature: " + hash + ".", "20270108 " + hash}) {
+    SCOPED_TRACE(second);
+    EXPECT_THAT(faults_of(first + second, entries_by({1, 2})), testing::IsEmpty());
+    EXPECT_THAT(faults_of(first + second, entries_by({1})),
+                testing::ElementsAre("dropped_contribution"));
+  }
+  for (const std::string& damaged :
+       {hash.substr(1), hash + "0", hash.substr(0, 60) + "\n" + hash.substr(61)}) {
+    EXPECT_THAT(TurnReceipt::parse(first + damaged).error().message,
+                HasSubstr("Was it copied whole?"));
+  }
+}
+
+TEST(Receipt, TheHashesOfOtherThingsAreNamedAndAccuseNobody) {
+  Record record;
+  ASSERT_FALSE(record.extend(entries_by({1})));
+  const std::string own = digits_of(1, 128), other = digits_of(9, 128);
+  for (const std::string& text :
+       {"Claimed Previous Response Hash: \n\t\t" + other + "\nContribution Response Hash: " + own,
+        own + "\nNext Challenge Hash:\n" + other,
+        own + "  response\n" + other + " *pot_0001.ptau"}) {
+    SCOPED_TRACE(text);
+    const ReceiptVerdict check = judge(TurnReceipt::parse(text).value(), record);
+    EXPECT_THAT(check.faults, testing::IsEmpty());
+    EXPECT_EQ(check.found.size(), 1U);
+    EXPECT_THAT(check.not_checked, testing::ElementsAre(HasSubstr(other.substr(0, 16))));
+  }
+}
+
+TEST(Receipt, NoPartOfASignedOneIsSkipped) {
+  const std::string record = lines_of(entries_by({1}));
+  const auto whole = nlohmann::json::parse(TurnReceipt{.entries = entries_by({1})}.text());
+  const auto verdict_on = [&](const std::string& text) {
+    return nlohmann::json::parse(verdict_json(text, std::string_view(record)));
+  };
+  const auto is_good = [&](const std::string& text) {
+    const nlohmann::json verdict = verdict_on(text);
+    return verdict.contains("faults") && verdict["faults"].empty() && !verdict["found"].empty() &&
+           verdict["is_of_contributor"] == true;
+  };
+  ASSERT_TRUE(is_good("Mine: " + whole.dump()));
+  EXPECT_FALSE(is_good(digits_of(2, 128) + " and " + whole.dump()));
+  const nlohmann::json leaves = whole.flatten();
+  for (const auto& [path, value] : leaves.items()) {
+    const nlohmann::json::json_pointer place(path);
+    nlohmann::json dropped = whole, added = whole, edited = whole;
+    dropped[place.parent_pointer()].erase(place.back());
+    added[place.parent_pointer()]["note"] = 1;
+    edited[place] = value.is_number() ? nlohmann::json(value.get<int>() + 1) : nullptr;
+    for (const nlohmann::json& changed : {dropped, added, edited})
+      EXPECT_FALSE(is_good(changed.dump())) << path;
+  }
+  nlohmann::json resigned = whole;
+  resigned["entries"].back()["signature"] = digits_of(1, 128);
+  EXPECT_THAT(verdict_on(resigned.dump())["faults"][0]["text"].get<std::string>(),
+              HasSubstr("was changed"));
+  EXPECT_TRUE(nlohmann::json::parse(verdict_json(whole.dump(), std::string_view("<html>\n")))
+                  .contains("no_record"));
 }
 
 TEST(Receipt, AHashThatWasOnlySentProvesNothing) {

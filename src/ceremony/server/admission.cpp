@@ -8,6 +8,7 @@
 #include "base/log/log.h"
 #include "base/text/host.h"
 #include "ceremony/record/limits.h"
+#include "io/http/client_address.h"
 
 namespace zkp::ceremony::server {
 namespace {
@@ -122,14 +123,8 @@ std::string address_of(const Sender& sender) {
   boost::system::error_code error;
   ip::address address = ip::make_address(parts ? parts->host : std::string(text), error);
   if (error) address = ip::make_address(std::string(sender.peer), error);
-  if (address.is_v6() && address.to_v6().is_v4_mapped()) {
-    address = ip::make_address_v4(ip::v4_mapped, address.to_v6());
-  }
-  if (address.is_loopback()) return {};
-  if (address.is_v4()) return address.to_string();
-  auto bytes = address.to_v6().to_bytes();
-  std::fill(bytes.begin() + 8, bytes.end(), 0);
-  return ip::address_v6(bytes).to_string();
+  address = io::http::client_of(address);
+  return address.is_loopback() ? "" : address.to_string();
 }
 
 }  // namespace zkp::ceremony::server

@@ -1,11 +1,29 @@
 #include "ceremony/server/coordinator.h"
 
+#include <future>
+
 #include "base/hex.h"
 #include "base/log/log.h"
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
+#include "ceremony/record/verdict.h"
+#include "files/kind.h"
 
 namespace zkp::ceremony::server {
+namespace {
+
+// People choose the wrong file in a dialog.
+base::Status check_kind(base::ByteView upload, Phase phase) {
+  const files::Kind found = files::kind_of(upload),
+                    wanted = phase == Phase::key ? files::Kind::zkey : files::Kind::ptau;
+  if (found == wanted) return {};
+  if (found == files::Kind::bellman_parameters) return files::wrong_kind(found, wanted);
+  return base::Error{base::ErrorCode::invalid_argument,
+                     fmt::format("this is {}. Send {} as your program has written it",
+                                 files::describe(found), files::describe(wanted))};
+}
+
+}  // namespace
 
 CeremonyCoordinator::CeremonyCoordinator(Folder& folder, const turns::Turns& turns,
                                          const TurnScheduler::Options& options,
@@ -15,7 +33,10 @@ CeremonyCoordinator::CeremonyCoordinator(Folder& folder, const turns::Turns& tur
       turns_(turns),
       job_(job),
       scheduler_(folder.record(), options),
-      files_(beginning_.circuits.size()) {}
+      keeper_(
+          beginning_.circuits.size(), [this](std::size_t circuit) { return latest_key(circuit); },
+          job),
+      uploads_(beginning_.circuits.size()) {}
 
 template <class Event>
 auto CeremonyCoordinator::step(const Event& event) {
@@ -40,7 +61,7 @@ void CeremonyCoordinator::carry_out_effects() {
                      change->is_open ? "accepts" : "accepts no more");
       wake_waiting();
     } else if (const auto* discard = std::get_if<TurnScheduler::DiscardUpload>(&effect)) {
-      if (const auto upload = std::exchange(files_[discard->circuit].upload, {})) upload->discard();
+      if (const auto upload = std::exchange(uploads_[discard->circuit], {})) upload->discard();
     } else {
       const auto& end = std::get<TurnScheduler::EndOfTurn>(effect);
       base::log_info(
@@ -62,6 +83,9 @@ base::Result<std::unique_ptr<CeremonyCoordinator>> CeremonyCoordinator::open(
       new CeremonyCoordinator(folder, hosting->turns(beginning.phase), options, job));
   ZKP_TRY(const Folder::Lock lock, folder.lock());
   ZKP_CHECK(base::remove_unfinished_files(folder.public_path()));
+  ZKP_CHECK(folder.refresh(lock));
+  for (std::size_t circuit = 0; circuit < beginning.circuits.size(); ++circuit)
+    ZKP_CHECK(coordinator->keeper_.check(circuit, KeyKeeper::When::now));
   const SavedQueue queue = read_saved_queue(folder.private_path());
   coordinator->saved_queue_ = text_of(queue);
   ZKP_CHECK(coordinator->step([&](Now now) -> base::Status {
@@ -79,12 +103,11 @@ std::filesystem::path CeremonyCoordinator::file_path(std::size_t circuit,
 
 base::Status CeremonyCoordinator::follow_record(const Folder::Lock& lock, Now now) {
   ZKP_CHECK(folder_.refresh(lock));
-  for (std::size_t circuit = 0; circuit < files_.size(); ++circuit) {
+  for (std::size_t circuit = 0; circuit < uploads_.size(); ++circuit) {
     if (scheduler_.has_latest_file(circuit)) continue;
     const std::size_t count = folder_.record().contributions_to(circuit).size();
     const std::filesystem::path path = file_path(circuit, count);
     ZKP_TRY(const auto mapped, base::MappedFile::open(path));
-    ZKP_TRY(auto file, base::File::open(path));
     const auto start = turns_.start_of(mapped.bytes());
     auto layout = turns_.layout_of(mapped.bytes());
     if (!start.ok() || start->hash != beginning_.circuits[circuit].start.hash || !layout.ok() ||
@@ -92,10 +115,7 @@ base::Status CeremonyCoordinator::follow_record(const Folder::Lock& lock, Now no
       return base::Error{base::ErrorCode::data_loss,
                          path.string() + ": it is not the file that the record names"};
     }
-    files_[circuit].latest = std::make_shared<base::File>(std::move(file));
     scheduler_.use_file(circuit, std::make_shared<TurnScheduler::Layout>(*std::move(layout)), now);
-    // The latest file proves all contributions, so the one before it is not needed.
-    if (count > 1) base::remove_name(file_path(circuit, count - 1));
   }
   return {};
 }
@@ -137,11 +157,45 @@ void CeremonyCoordinator::save_queue() {
   }
 }
 
+LatestKey CeremonyCoordinator::latest_key(std::size_t circuit, std::size_t further) {
+  const std::lock_guard lock(mutex_);
+  return LatestKey::of(folder_, circuit, further);
+}
+
+base::Status CeremonyCoordinator::check_before_sending(const std::filesystem::path& file) {
+  for (std::size_t circuit = 0; circuit < uploads_.size(); ++circuit) {
+    if (!file.filename().native().starts_with(beginning_.circuits[circuit].name) ||
+        latest_key(circuit).published != file)
+      continue;
+    if (keeper_.check(circuit, KeyKeeper::When::if_changed).ok()) break;
+    return base::Error{base::ErrorCode::unavailable,
+                       "the coordinator's latest key is damaged, and waits for the organiser"};
+  }
+  return {};
+}
+
+void CeremonyCoordinator::check_keys() {
+  for (std::size_t circuit = 0; circuit < uploads_.size(); ++circuit)
+    (void)keeper_.check(circuit, KeyKeeper::When::if_due);  // It logs its findings.
+}
+
+void CeremonyCoordinator::check_record() {
+  if (const auto lock = folder_.lock(); lock.ok()) folder_.mend_record(*lock);
+}
+
+std::string CeremonyCoordinator::judge(std::string_view receipt) {
+  return step([&](Now now) {
+    follow_other_commands(now);
+    return verdict_json(receipt, folder_.record());
+  });
+}
+
 nlohmann::ordered_json CeremonyCoordinator::status() {
   return step([&](Now now) {
     follow_other_commands(now);
-    nlohmann::ordered_json status = status_json(folder_.record(), now.wall);
+    nlohmann::ordered_json status = status_json(folder_.record(), scheduler_.settled(now));
     status["waiting"] = scheduler_.present(now).size();
+    if (keeper_.has_lost_a_key()) status["state"] = "damaged";
     return status;
   });
 }
@@ -169,6 +223,13 @@ View CeremonyCoordinator::view(const Participant& caller) {
   return step([&](Now now) { return scheduler_.view_of(caller, now); });
 }
 
+View CeremonyCoordinator::look(const Participant& caller) {
+  return step([&](Now now) {
+    follow_other_commands(now);
+    return scheduler_.look(caller, now);
+  });
+}
+
 void CeremonyCoordinator::leave(const Participant& caller) {
   step([&](Now now) { scheduler_.leave(caller, now); });
 }
@@ -178,7 +239,8 @@ base::Result<Content> CeremonyCoordinator::challenge(const Participant& caller,
   return step([&](Now now) -> base::Result<Content> {
     ZKP_TRY(const std::size_t circuit, scheduler_.find_turn(caller, name, now));
     const auto& layout = scheduler_.layout_of(circuit);
-    return Content{{layout, &layout->head}, files_[circuit].latest, layout->points};
+    return Content{
+        {layout, &layout->head}, file_path(circuit, layout->contribution_count), layout->points};
   });
 }
 
@@ -188,7 +250,7 @@ base::Result<std::shared_ptr<TurnUpload>> CeremonyCoordinator::begin_part(const 
   return step([&](Now now) -> base::Result<std::shared_ptr<TurnUpload>> {
     ZKP_TRY(const TurnScheduler::UploadId id, scheduler_.begin_part(caller, name, whole, now));
     carry_out_effects();  // A new upload has discarded the one before it.
-    std::shared_ptr<TurnUpload>& upload = files_[id.circuit].upload;
+    std::shared_ptr<TurnUpload>& upload = uploads_[id.circuit];
     if (upload) return upload;
     auto file = base::NewFile::create_unnamed(folder_.private_path());
     if (!file.ok()) return scheduler_.note_progress(caller, id, 0, file.error(), now).error();
@@ -208,19 +270,44 @@ base::Result<TurnScheduler::Check> CeremonyCoordinator::begin_check(const Partic
   return step([&](Now now) { return scheduler_.begin_check(caller, upload.id(), now); });
 }
 
+// The next key would inherit damage under a new digest, and a refusal would blame the contributor for
+// it. So the latest key is hashed after it was read.
+base::Result<Contribution> CeremonyCoordinator::write_next_key(const TurnScheduler::Check& check,
+                                                               base::ByteView upload,
+                                                               base::NewFile& next) {
+  ZKP_CHECK(keeper_.check(check.circuit, KeyKeeper::When::if_changed));
+  const LatestKey latest = latest_key(check.circuit);
+  ZKP_TRY(const auto file, base::MappedFile::open(latest.published));
+  const auto accepted =
+      turns_.accept({file.bytes(), upload, check.claim.name}, next, job_, kPieces);
+  auto hashing = std::async(std::launch::async, [&] { return digest_of(file.bytes(), job_); });
+  const auto write_spare = [&]() -> base::Result<FileDigest> {
+    ZKP_CHECK(accepted);
+    ZKP_TRY(const auto written, next.map());
+    return latest_key(check.circuit, 1).write_spare(written.bytes(), job_);
+  };
+  const auto next_digest = write_spare();
+  ZKP_TRY(const FileDigest digest, hashing.get());
+  if (latest.digest && digest != *latest.digest) {
+    (void)keeper_.check(check.circuit, KeyKeeper::When::now);
+    return base::Error{base::ErrorCode::data_loss,
+                       latest.published.string() + " was damaged during a turn"};
+  }
+  Contribution contribution = check.claim;
+  ZKP_TRY(contribution.file, next_digest);
+  contribution.hash = base::to_hex(accepted->hash);
+  contribution.delta_g2 = base::to_hex(accepted->delta_g2);
+  return contribution;
+}
+
 // The cryptography and the writes to the disk happen between the steps, so requests do not wait.
 base::Status CeremonyCoordinator::accept(const TurnScheduler::Check& check,
                                          const TurnUpload& upload) {
-  Contribution contribution = check.claim;
-  ZKP_TRY(const auto file,
-          base::MappedFile::open(file_path(check.circuit, contribution.position - 1)));
   ZKP_TRY(const auto uploaded, upload.map());
-  ZKP_TRY(auto next, base::NewFile::create_unlisted(file_path(check.circuit, contribution.position),
+  if (!check.is_response) ZKP_CHECK(check_kind(uploaded.bytes(), beginning_.phase));
+  ZKP_TRY(auto next, base::NewFile::create_unlisted(file_path(check.circuit, check.claim.position),
                                                     base::kPublicFileMode));
-  ZKP_TRY(const auto accepted,
-          turns_.accept({file.bytes(), uploaded.bytes(), contribution.name}, next, job_, kPieces));
-  contribution.hash = base::to_hex(accepted.hash);
-  contribution.delta_g2 = base::to_hex(accepted.delta_g2);
+  ZKP_TRY(const Contribution contribution, write_next_key(check, uploaded.bytes(), next));
 
   ZKP_TRY(const Folder::Lock lock, folder_.lock());
   const auto sign = [&](Now now) -> base::Result<Entry> {
@@ -237,6 +324,7 @@ base::Status CeremonyCoordinator::check(const TurnScheduler::Check& check,
                                         const TurnUpload& upload) {
   const auto began = std::chrono::steady_clock::now();
   const base::Status outcome = accept(check, upload);
+  if (outcome.ok()) keeper_.note_new_key(check.circuit);
   ZKP_CHECK(step([&](Now now) { return scheduler_.end_check(check, outcome, now); }));
   const std::chrono::duration<double, std::milli> time = std::chrono::steady_clock::now() - began;
   base::log_info({{"circuit", check.claim.circuit},

@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "ceremony/folder.h"
+#include "ceremony/server/key_keeper.h"
 #include "ceremony/server/transfers.h"
 #include "ceremony/server/turn_scheduler.h"
 
@@ -12,7 +13,7 @@ namespace zkp::ceremony::server {
 
 // Connects a TurnScheduler with the ceremony's folder, the clocks and the requests that wait. It
 // decides nothing itself, so turn_scheduler.h describes the functions and their errors. It is
-// thread-safe. Only check() and save_queue() block.
+// thread-safe. Only the functions that say so block.
 class CeremonyCoordinator {
  public:
   // Fails with data_loss if a file is not what the record says.
@@ -23,18 +24,26 @@ class CeremonyCoordinator {
   // Reads what other commands have added to the record, and moves the queue on.
   void tick();
   void end_turns_unless(const std::function<bool(const std::string&)>& is_admitted);
-  // Writes the order of the queue if that has changed, for the next process.
+  // Writes the order of the queue if that has changed, for the next process. It blocks.
   void save_queue();
+  // These look for damage, and mend it. They block. The first fails with unavailable if the circuit's
+  // latest key is lost, and succeeds for any other name.
+  base::Status check_before_sending(const std::filesystem::path& file);
+  void check_keys();
+  void check_record();
 
   [[nodiscard]] nlohmann::ordered_json status();
   // Returns the part of the record that is surely on disk.
   [[nodiscard]] std::uint64_t record_bytes();
+  // Returns what verdict_json() does. It blocks.
+  [[nodiscard]] std::string judge(std::string_view receipt);
 
   // `wake` is called at most once, when there may be news. It must be quick, and must not call the
   // coordinator.
   base::Result<View> visit(const Participant& caller, const VisitRequest& request,
                            std::function<void()> wake);
   [[nodiscard]] View view(const Participant& caller);
+  [[nodiscard]] View look(const Participant& caller);
   void leave(const Participant& caller);
   void wake_all();
 
@@ -45,17 +54,12 @@ class CeremonyCoordinator {
                              const base::Status& stored);
   base::Result<TurnScheduler::Check> begin_check(const Participant& caller,
                                                  const TurnUpload& upload);
-  // Checks the upload, and returns once the contribution is on disk.
+  // Checks the upload, and blocks until the contribution is on disk.
   // REQUIRES: no other check is running.
   base::Status check(const TurnScheduler::Check& check, const TurnUpload& upload);
 
  private:
   using Now = TurnScheduler::Now;
-  // The latest file of a circuit, and what is arriving for it.
-  struct Files {
-    std::shared_ptr<const base::File> latest;
-    std::shared_ptr<TurnUpload> upload;
-  };
 
   CeremonyCoordinator(Folder& folder, const turns::Turns& turns,
                       const TurnScheduler::Options& options, const prover::Job& job);
@@ -63,6 +67,9 @@ class CeremonyCoordinator {
   // Calls event(now) with mutex_ locked, carries out its effects, and returns its result.
   template <class Event>
   auto step(const Event& event);
+  [[nodiscard]] LatestKey latest_key(std::size_t circuit, std::size_t further = 0);
+  base::Result<Contribution> write_next_key(const TurnScheduler::Check& check,
+                                            base::ByteView upload, base::NewFile& next);
   base::Status accept(const TurnScheduler::Check& check, const TurnUpload& upload);
   [[nodiscard]] std::filesystem::path file_path(std::size_t circuit,
                                                 std::size_t contributions) const;
@@ -79,7 +86,8 @@ class CeremonyCoordinator {
   const prover::Job& job_;
   std::mutex mutex_;
   TurnScheduler scheduler_;
-  std::vector<Files> files_;
+  KeyKeeper keeper_;
+  std::vector<std::shared_ptr<TurnUpload>> uploads_;  // What is arriving for each circuit.
   std::unordered_map<std::string, std::function<void()>> waiting_;
   std::string logged_failure_, saved_queue_;
 };

@@ -36,7 +36,7 @@ base::Result<VisitRequest> VisitRequest::parse(std::string_view json) {
       return wrong;
     }
   }
-  ZKP_CHECK(check_contributor_name(request.name));
+  ZKP_CHECK(check_contributor_name(request.name.value_or("")));
   return request;
 }
 
@@ -49,7 +49,9 @@ std::string View::revision() const {
 Answer View::json(const std::optional<std::string>& after) const {
   Answer answer{{"state", kStateNames.at(static_cast<std::size_t>(state))},
                 {"revision", revision()},
-                {"silence_s", whole_seconds(silence)}};
+                {"silence_s", whole_seconds(silence)},
+                {"contributor", contributor},
+                {"is_name_fixed", is_name_fixed}};
   if (!name.empty()) answer["name"] = name;
   if (!problem.empty()) answer["problem"] = problem;
   if (state == State::waiting)
@@ -60,7 +62,8 @@ Answer View::json(const std::optional<std::string>& after) const {
                       {"file", turn->file},
                       {"head_bytes", turn->head_bytes},
                       {"received_bytes", turn->received_bytes},
-                      {"left_s", whole_seconds(turn->time_left)}};
+                      {"left_s", whole_seconds(turn->time_left)},
+                      {"refusals", turn->refusals}};
   }
   if (after == revision()) return answer;
   Answer& list = answer["entries"] = Answer::array();

@@ -18,8 +18,8 @@ struct VisitRequest {
   // Fails with invalid_argument.
   static base::Result<VisitRequest> parse(std::string_view json);
 
-  std::string name = {};
-  bool works_by_hand = false;  // The member "by_hand" asks for the longer time limit.
+  std::optional<std::string> name = {};  // Without it, the contributor keeps an earlier name.
+  bool works_by_hand = false;            // The member "by_hand" asks for the longer time limit.
   // The revision of the last answer. The coordinator then holds the request until there is news, or
   // for a few seconds. A request without it takes over from other sessions.
   std::optional<std::string> after = {};
@@ -40,6 +40,7 @@ struct View {
     std::string file;  // Other programs contribute to this public file.
     std::uint64_t head_bytes, received_bytes;
     base::Duration time_left;
+    unsigned refusals;
   };
 
   // Returns a text that changes with everything but the place, the times and the bytes received.
@@ -51,7 +52,9 @@ struct View {
   std::vector<const Entry*> entries;  // They are the contributor's own.
   const Entry* announcement = nullptr;
   base::Duration silence;
+  std::string contributor;
   std::string name = {}, problem = {};
+  bool is_name_fixed = false;  // The invitation, the login or a contribution has set the name.
   unsigned lost_turns = 0;
   Queue::Place place = {};
   std::optional<Turn> turn = {};

@@ -67,7 +67,7 @@ Queue::Person& Queue::add(const std::string& id) {
 
 void Queue::leave(const std::string& id) {
   Person& person = *people_by_id_.at(id);
-  if (person.turn && !person.turn->is_checking) refuse(id, "you left during your turn");
+  if (person.turn && !person.turn->is_checking) take_away(id, "you left during your turn");
   person.has_left = true;
 }
 
@@ -97,6 +97,15 @@ void Queue::complete(const std::string& id, Time now) {
 }
 
 void Queue::refuse(const std::string& id, std::string problem) {
+  Person& person = *people_by_id_.at(id);
+  Turn& turn = person.turn.value();
+  if (++turn.refusals >= kMaxRefusals) return take_away(id, std::move(problem));
+  turn.number = ++turn_count_;
+  turn.is_checking = false;
+  person.problem = std::move(problem);
+}
+
+void Queue::take_away(const std::string& id, std::string problem) {
   const auto person = people_by_id_.at(id);
   end_turn(*person);
   ++person->lost_turns;
@@ -124,7 +133,7 @@ bool Queue::is_present(const Person& person, Time now) const {
   if (person.has_left || person.lost_turns >= kMaxLostTurns) return person.turn.has_value();
   const bool works_in_silence =
       person.turn && (person.turn->is_checking ||
-                      (person.turn->is_known && person.session == "" && now < deadline_of(person)));
+                      (person.turn->is_known && person.works_by_hand && now < deadline_of(person)));
   return works_in_silence || now - person.last_seen < options_.silence;
 }
 
@@ -160,9 +169,10 @@ std::vector<std::string> Queue::advance(Time now) {
     if (circuit == free.end()) continue;
     if (const Person* const holder = lanes_[*circuit].holder) {
       changed.push_back(holder->id);
-      refuse(holder->id, is_present(*holder, now) || holder->session == ""
-                             ? "your turn took too long, and others were waiting"
-                             : "the coordinator heard nothing from you, and others were waiting");
+      take_away(holder->id,
+                is_present(*holder, now) || (holder->works_by_hand && holder->turn->is_known)
+                    ? "your turn took too long, and others were waiting"
+                    : "the coordinator heard nothing from you, and others were waiting");
     }
     give_turn(*person, *circuit, now);
     changed.push_back(person->id);
@@ -218,7 +228,7 @@ Queue::Place Queue::place_of(const Person& person, Time now) const {
 }
 
 void Queue::restore(const SavedPlace& place, std::vector<bool> needs, Time now) {
-  const auto& [id, circuit, name_at_shell] = place;
+  const auto& [id, circuit, name_by_hand] = place;
   if (find(id) != nullptr || std::ranges::count(needs, true) == 0) return;
   Person& person = add(id);
   person.needs = std::move(needs);
@@ -227,9 +237,8 @@ void Queue::restore(const SavedPlace& place, std::vector<bool> needs, Time now) 
                     lanes_[*circuit].holder != nullptr;
   if (person.has_left) return;
   give_turn(person, *circuit, now);
-  if (!name_at_shell) return;
-  person.name = *name_at_shell;
-  person.session = "";
+  if (!name_by_hand) return;
+  person.name = *name_by_hand;
   person.works_by_hand = person.turn->is_known = true;
 }
 
@@ -250,7 +259,7 @@ SavedQueue parse_saved_queue(const std::string& text) {
     queue.push_back(
         {contributor, circuit < 0 ? std::nullopt : std::optional<std::size_t>(circuit)});
     if (rest.starts_with(' ') && check_contributor_name(rest.substr(1)).ok())
-      queue.back().name_at_shell = rest.substr(1);
+      queue.back().name_by_hand = rest.substr(1);
   }
   return queue;
 }

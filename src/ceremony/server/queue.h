@@ -14,8 +14,8 @@ namespace zkp::ceremony::server {
 struct SavedPlace {
   std::string contributor;
   std::optional<std::size_t> circuit;
-  // A person at a shell uploads without asking for the turn again, so the name must be kept.
-  std::optional<std::string> name_at_shell = {};
+  // Somebody who works by hand may upload without asking for the turn again, so the name is kept.
+  std::optional<std::string> name_by_hand = {};
 };
 using SavedQueue = std::vector<SavedPlace>;
 
@@ -23,15 +23,17 @@ using SavedQueue = std::vector<SavedPlace>;
 //
 // All contributors stand in one line. A free circuit goes to the first of them who is present, has
 // no other turn, and still needs it. So several people work at once, each with another circuit.
-// Somebody is present for the time `silence` after each request. A turn that is overdue or silent
-// ends only if somebody else can take it, so that slow machines succeed when nobody waits. Whoever
-// loses a turn goes to the end of the line.
+// Somebody is present for the time `silence` after each request, and for the whole of a turn by hand,
+// because careful people compute offline. A turn that is overdue or silent ends only if somebody else
+// can take it, so that slow machines succeed when nobody waits. Whoever loses a turn goes to the end
+// of the line.
 class Queue {
  public:
   using Time = std::chrono::steady_clock::time_point;
 
   // After this many lost turns, a contributor has to wait until the queue has forgotten them.
   static constexpr unsigned kMaxLostTurns = 20;
+  static constexpr unsigned kMaxRefusals = 5;      // So many wrong files end a turn.
   static constexpr std::chrono::hours kMemory{1};  // An absent contributor keeps the place so long.
 
   struct TimeLimits {
@@ -49,11 +51,12 @@ class Queue {
     Time began;
     bool is_known = false;     // Its contributor has heard of it.
     bool is_checking = false;  // The coordinator has the upload, so the turn cannot end.
+    unsigned refusals = 0;
   };
   struct Person {
     std::string id, name = {};
     // A program chooses a session, by which we tell it from another one with the same invitation.
-    // Requests without one come from a person at a shell, who sends nothing while working.
+    // Requests without one come from a person at a shell. It is unknown after a restart.
     std::optional<std::string> session = {};
     bool works_by_hand = false;
     std::vector<bool> needs = {};  // For each circuit, whether the contribution is still to come.
@@ -61,7 +64,11 @@ class Queue {
     bool has_left = false;
     std::optional<Turn> turn = {};
     unsigned lost_turns = 0;
-    std::string problem = {};  // Why the last turn was lost.
+    std::string problem = {};  // Why the last turn was lost, or the last file was refused.
+
+    [[nodiscard]] bool is_in(const std::string& other) const {
+      return session ? *session == other : works_by_hand && other.empty();
+    }
   };
 
   struct Visit {
@@ -85,6 +92,8 @@ class Queue {
   // These require that the contributor has a turn.
   void begin_check(const std::string& id);
   void complete(const std::string& id, Time now);
+  void take_away(const std::string& id, std::string problem);
+  // Lets the contributor send another file in the time that is left, unless that was the last try.
   void refuse(const std::string& id, std::string problem);
   // Starts the turn again after a failure of the coordinator.
   void repeat(const std::string& id, Time now);

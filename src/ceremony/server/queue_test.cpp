@@ -78,7 +78,7 @@ TEST(CeremonyQueue, AfterManyLostTurnsAContributorPauses) {
   Queue queue = queue_of(1);
   for (unsigned i = 0; i < Queue::kMaxLostTurns; ++i) {
     ASSERT_EQ(holder_after(queue, {"a"}, 0), "a");
-    queue.refuse("a", "wrong");
+    queue.take_away("a", "wrong");
   }
   EXPECT_EQ(visit(queue, "a", 1).error().code, base::ErrorCode::permission_denied);
   queue.advance(at(0) + Queue::kMemory);
@@ -97,7 +97,7 @@ struct Simulated {
     has_had_turn = true;
     ASSERT_TRUE(needs[turn->circuit]);
     ASSERT_EQ(queue.holder_of(turn->circuit)->id, id);
-    if (habit == Habit::fails) queue.refuse(id, "wrong");
+    if (habit == Habit::fails) queue.take_away(id, "wrong");
     if (habit == Habit::leaves) queue.leave(id);
     if (habit != Habit::honest || (random() % 3 != 0 && now < turn->began + kByProgram / 2)) return;
     ASSERT_EQ(queue.find(id)->lost_turns, 0U);

@@ -10,7 +10,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   constexpr std::uint64_t kFileBytes = 1000;
   const std::string_view text = zkp::base::as_text({data, size});
   const auto visit = server::VisitRequest::parse(text);
-  ZKP_ASSERT(!visit.ok() || check_contributor_name(visit->name).ok());
+  ZKP_ASSERT(!visit.ok() || check_contributor_name(visit->name.value_or("")).ok());
   const auto range = server::parse_range(text, kFileBytes);
   ZKP_ASSERT(!range || (range->offset < kFileBytes && range->size <= kFileBytes - range->offset));
   const std::string address = server::address_of({"192.0.2.1", text});

@@ -76,12 +76,14 @@ http::Router Routes::router() {
   add("GET", "/contribute/", [](const Request&) { return redirect_to("../contribute"); });
   add("GET", "/assets/{file}",
       [](const Request& request) { return page(request.parameter("file"), request); });
-  add("GET", "/{file}", std::bind_front(&Routes::public_file, this));
+  router.add("GET", "/{file}", std::bind_front(&Routes::public_file, this));
   add("GET", "/api/status", std::bind_front(&Routes::status, this));
   router.add("POST", "/api/turn", std::bind_front(&Routes::turn, this));
   add("GET", "/api/turn", std::bind_front(&Routes::look, this));
   add("DELETE", "/api/turn", std::bind_front(&Routes::leave, this));
-  add("GET", "/api/challenge", std::bind_front(&Routes::challenge, this));
+  router.add_streamed("POST", "/api/verdict", kMaxEntryBytes,
+                      std::bind_front(&Routes::verdict, this));
+  router.add("GET", "/api/challenge", std::bind_front(&Routes::challenge, this));
   router.add_streamed("PUT", "/api/response", kMaxFileBytes,
                       std::bind_front(&Routes::response, this));
   return router;
@@ -103,6 +105,7 @@ std::optional<http::Response> Routes::admit(Request& request) {
 
 void Routes::join() {
   checks_.join();
+  verdicts_.join();
   disk_.join();
 }
 
@@ -131,7 +134,15 @@ Routes::Reply Routes::status(const Request& /*request*/) {
   return json_response(status);
 }
 
-Routes::Reply Routes::public_file(const Request& request) {
+http::Awaitable<Routes::Reply> Routes::public_file(const Request& request) {
+  const std::filesystem::path path = parts_.folder.public_path() / request.parameter("file");
+  const base::Status sound =
+      co_await disk_.run([&] { return parts_.coordinator.check_before_sending(path); });
+  if (!sound.ok()) co_return sound.error();
+  co_return send_public_file(request);
+}
+
+Routes::Reply Routes::send_public_file(const Request& request) {
   const std::string& name = request.parameter("file");
   // Some mail programs write the # of a link as %23.
   if (constexpr std::string_view kLink = "contribute#"; name.starts_with(kLink)) {
@@ -140,17 +151,17 @@ Routes::Reply Routes::public_file(const Request& request) {
   }
   const base::Error missing{base::ErrorCode::not_found, "there is no such file"};
   if (!is_public_file_name(name) || name.ends_with(base::kUnfinishedSuffix)) return missing;
-  auto file = base::File::open(parts_.folder.public_path() / name);
+  const auto file = base::File::open(parts_.folder.public_path() / name);
   if (!file.ok()) {
     const bool is_failure = file.error().code == base::ErrorCode::unavailable;
     return is_failure ? file.error().with_text_for_clients("the file cannot be read") : missing;
   }
   const std::uint64_t size_bytes =
       name == kRecordFile ? parts_.coordinator.record_bytes() : file->size_bytes();
-  ZKP_TRY(http::Response response,
-          downloads_.respond(
-              request, {nullptr, std::make_shared<base::File>(*std::move(file)), {{0, size_bytes}}},
-              {request.owner, /*is_public=*/true}));
+  ZKP_TRY(
+      http::Response response,
+      downloads_.respond(request, {nullptr, parts_.folder.public_path() / name, {{0, size_bytes}}},
+                         {request.owner, /*is_public=*/true}));
   const auto has_suffix = [&](const char* suffix) { return name.ends_with(suffix); };
   if (response.stream &&
       std::ranges::any_of(std::array{".jsonl", ".json", ".md", ".sol"}, has_suffix)) {
@@ -161,9 +172,7 @@ Routes::Reply Routes::public_file(const Request& request) {
 
 Routes::Reply Routes::look(const Request& request) {
   ZKP_TRY(const Participant caller, identify(request));
-  View view = parts_.coordinator.view(caller);
-  view.name = caller.fixed_name;
-  return json_response(view.json({}));
+  return json_response(parts_.coordinator.look(caller).json({}));
 }
 
 Routes::Reply Routes::leave(const Request& request) {
@@ -172,11 +181,32 @@ Routes::Reply Routes::leave(const Request& request) {
   return json_response(nlohmann::ordered_json::object());
 }
 
-Routes::Reply Routes::challenge(const Request& request) {
-  ZKP_TRY(const Participant caller, identify(request));
-  ZKP_TRY(const TurnName name, turn_name_of(request));
-  ZKP_TRY(Content content, parts_.coordinator.challenge(caller, name));
-  return downloads_.respond(request, std::move(content), {caller.id, /*is_public=*/false});
+http::Awaitable<Routes::Reply> Routes::challenge(const Request& request) {
+  const auto caller = identify(request);
+  if (!caller.ok()) co_return caller.error();
+  const auto name = turn_name_of(request);
+  if (!name.ok()) co_return name.error();
+  auto content = parts_.coordinator.challenge(*caller, *name);
+  if (!content.ok()) co_return content.error();
+  const base::Status sound =
+      co_await disk_.run([&] { return parts_.coordinator.check_before_sending(content->file); });
+  if (!sound.ok()) co_return sound.error();
+  co_return downloads_.respond(request, *std::move(content), {caller->id, /*is_public=*/false});
+}
+
+http::Awaitable<Routes::Reply> Routes::verdict(const Request& request, http::BodySource& body) {
+  const auto reservation = downloads_.reserve({request.owner, /*is_public=*/true});
+  if (!reservation.ok()) co_return reservation.error();
+  std::string receipt;
+  for (;;) {
+    const base::Result<std::string_view> piece = co_await body.next();
+    if (!piece.ok()) co_return piece.error();
+    if (piece->empty()) break;
+    receipt += *piece;
+  }
+  http::Response response;
+  response.body = co_await verdicts_.run([&] { return parts_.coordinator.judge(receipt); });
+  co_return response;
 }
 
 http::Awaitable<Routes::Reply> Routes::turn(const Request& request) {

@@ -30,10 +30,12 @@ class Routes {
 
   base::Result<Participant> identify(const Request& request);
   Reply status(const Request& request);
-  Reply public_file(const Request& request);
+  Reply send_public_file(const Request& request);
   Reply look(const Request& request);
   Reply leave(const Request& request);
-  Reply challenge(const Request& request);
+  io::http::Awaitable<Reply> public_file(const Request& request);
+  io::http::Awaitable<Reply> challenge(const Request& request);
+  io::http::Awaitable<Reply> verdict(const Request& request, io::http::BodySource& body);
   io::http::Awaitable<Reply> turn(const Request& request);
   io::http::Awaitable<Reply> response(const Request& request, io::http::BodySource& body);
   io::http::Awaitable<base::Status> receive(const Participant& caller, TurnUpload& upload,
@@ -41,7 +43,7 @@ class Routes {
 
   const Parts parts_;
   // One check at a time bounds the memory, and each uses all cores.
-  io::http::BlockingPool disk_{4}, checks_{1};
+  io::http::BlockingPool disk_{4}, checks_{1}, verdicts_{1};
   Downloads downloads_{disk_};
 };
 

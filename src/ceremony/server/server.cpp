@@ -30,6 +30,8 @@ base::Result<http::HttpServerOptions> http_options_of(const ServerOptions& optio
   ZKP_TRY(http.sites, http::Sites::from_urls(origins, {}, http.certificate.has_value()));
   // A waiting contributor keeps one connection open, and a browser one more.
   http.max_connections = 2 * options.max_waiting + 2 * Downloads::kMaxTotal;
+  // Without TLS, the one address is that of a proxy.
+  http.max_connections_per_address = http.max_connections / 8 * (http.certificate ? 1 : 6);
   http.max_body_bytes = 4 << 10;
   http.max_memory_bytes = 64 << 20;
   http.min_bytes_per_second = 4 << 10;
@@ -40,12 +42,26 @@ base::Result<http::HttpServerOptions> http_options_of(const ServerOptions& optio
   return http;
 }
 
+// Calls `work` with a growing count, until the result is destroyed.
+std::jthread repeated(base::Duration pause, std::function<void(unsigned)> work) {
+  return std::jthread([pause, work = std::move(work)](const std::stop_token& stop) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any never;
+    for (unsigned count = 0; !stop.stop_requested(); ++count) {
+      work(count);
+      never.wait_for(lock, stop, pause, [] { return false; });
+    }
+  });
+}
+
 class RunningServer final : public CeremonyServer {
  public:
   RunningServer(Folder folder, base::FolderLock lock)
       : lock_(std::move(lock)), folder_(std::move(folder)) {}
   ~RunningServer() override {
     ticker_ = {};
+    scrubber_ = {};
     if (!http_) return;
     coordinator_->wake_all();
     http_->stop();
@@ -75,27 +91,26 @@ class RunningServer final : public CeremonyServer {
         base::write_file(folder_.private_path() / kUrlFile, base::as_bytes(url_));
     if (!noted.ok())
       base::log_warning("`zkp ceremony invite` may need --public-url: {}", noted.error().message);
-    ticker_ = std::jthread([this](const std::stop_token& stop) { tick_until(stop); });
+    ticker_ = repeated(std::chrono::milliseconds(100), [this](unsigned count) { tick(count); });
+    scrubber_ = repeated(std::chrono::seconds(1), [this](unsigned count) { scrub(count); });
     return {};
   }
 
   [[nodiscard]] std::string url() const override { return url_; }
 
  private:
-  void tick_until(const std::stop_token& stop) {
-    constexpr std::chrono::milliseconds kTick(100);
+  void tick(unsigned count) {
     constexpr unsigned kTicksPerSave = 5;
-    std::mutex mutex;
-    std::unique_lock lock(mutex);
-    std::condition_variable_any never;
-    for (unsigned ticks = 0; !stop.stop_requested(); ++ticks) {
-      coordinator_->tick();
-      if (ticks % kTicksPerSave == 0) {
-        coordinator_->end_turns_unless(std::bind_front(&Admission::is_admitted, admission_.get()));
-        coordinator_->save_queue();
-      }
-      never.wait_for(lock, stop, kTick, [] { return false; });
-    }
+    coordinator_->tick();
+    if (count % kTicksPerSave != 0) return;
+    coordinator_->end_turns_unless(std::bind_front(&Admission::is_admitted, admission_.get()));
+    coordinator_->save_queue();
+  }
+
+  void scrub(unsigned count) {
+    constexpr unsigned kScrubsPerRecord = 20;
+    coordinator_->check_keys();
+    if (count % kScrubsPerRecord == 0) coordinator_->check_record();
   }
 
   const base::FolderLock lock_;
@@ -105,7 +120,7 @@ class RunningServer final : public CeremonyServer {
   std::optional<Routes> routes_;
   std::unique_ptr<http::Server> http_;
   std::string url_;
-  std::jthread ticker_;
+  std::jthread ticker_, scrubber_;
 };
 
 }  // namespace

@@ -15,6 +15,7 @@
 //   GET     /, contribute, assets/FILE   the page with the record, and the one for contributors
 //   GET     FILE                         a file of the public folder, also with Range
 //   GET     api/status                   the state, with the first entry and the announcement
+//   POST    api/verdict                  judges the receipt in the body (ceremony/record/verdict.h)
 //   POST    api/turn                     joins the queue, and stays in it (messages.h)
 //   GET     api/turn                     gives the same answer, without joining
 //   DELETE  api/turn                     leaves it

@@ -24,8 +24,10 @@ std::size_t read_some(const Content& content, std::uint64_t offset, std::span<st
   offset -= head.size();
   for (const ByteRange& part : content.parts) {
     if (offset < part.size) {
-      const auto size = content.file->read(part.offset + offset,
-                                           out.first(std::min(out.size(), part.size - offset)));
+      const auto file = base::File::open(content.file);
+      if (!file.ok()) return 0;
+      const auto size =
+          file->read(part.offset + offset, out.first(std::min(out.size(), part.size - offset)));
       return size.ok() ? *size : 0;
     }
     offset -= part.size;

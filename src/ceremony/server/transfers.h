@@ -16,10 +16,11 @@ namespace zkp::ceremony::server {
 
 using turns::ByteRange;
 
-// The content of a download: some bytes, and then parts of a file.
+// The content of a download: some bytes, and then parts of a file. The file is opened for each piece,
+// so that slow readers keep no removed key on the disk. Their downloads end with the key.
 struct Content {
   std::shared_ptr<const base::Bytes> head;  // It may be null.
-  std::shared_ptr<const base::File> file;
+  std::filesystem::path file;
   std::vector<ByteRange> parts;
 };
 
@@ -44,10 +45,10 @@ class Downloads {
   // Fails with resource_exhausted.
   base::Result<io::http::Response> respond(const io::http::Request& request, Content content,
                                            Limits limits);
-
- private:
+  // Counts another transfer until the result is destroyed, and fails likewise.
   base::Result<std::shared_ptr<void>> reserve(Limits limits);
 
+ private:
   io::http::BlockingPool& disk_;
   std::mutex mutex_;
   std::size_t public_count_ = 0;

@@ -25,9 +25,8 @@ Queue::Options queue_options_of(const Record& record, const TurnScheduler::Optio
   return queue;
 }
 
-base::Error not_your_turn() {
-  return {base::ErrorCode::conflict, "this is not your turn, or no longer: ask for one"};
-}
+// A file with a few contributions too many is read, because its content says more than its size.
+constexpr std::uint64_t kSlackBytes = 64 << 10;
 
 }  // namespace
 
@@ -42,6 +41,24 @@ std::vector<bool> TurnScheduler::needs_of(const std::string& contributor) const 
   for (const Entry* entry : record_.contributions_of(contributor))
     needs[record_.find_circuit(entry->as<Contribution>()->circuit).value()] = false;
   return needs;
+}
+
+std::optional<std::string> TurnScheduler::fixed_name_of(const Participant& caller) const {
+  const Record::Entries earlier = record_.contributions_of(caller.id);
+  if (!earlier.empty()) return earlier[0]->as<Contribution>()->name;
+  return caller.fixed_name.empty() ? std::nullopt : std::optional(caller.fixed_name);
+}
+
+base::Error TurnScheduler::not_your_turn(const std::string& contributor, Now now) const {
+  const Queue::Person* const person = queue_.find(contributor);
+  std::string text = "this is not your turn, or no longer: ask for one";
+  if (!record_.is_open(now.wall)) {
+    text = "the ceremony accepts no more contributions";
+  } else if (person != nullptr && person->lost_turns > 0 && !person->problem.empty()) {
+    text = fmt::format("your turn has ended: {}. Ask for a new one, and contribute to its file",
+                       person->problem);
+  }
+  return {base::ErrorCode::conflict, text};
 }
 
 bool TurnScheduler::has_latest_file(std::size_t circuit) const {
@@ -68,7 +85,8 @@ void TurnScheduler::discard_upload(std::size_t circuit) {
 }
 
 void TurnScheduler::advance(Now now) {
-  const bool is_open = record_.is_open(now.wall);
+  clock_.observe(now.wall, now.steady);
+  const bool is_open = record_.is_open(settled(now));
   if (std::exchange(was_open_, is_open) != is_open) effects_.emplace_back(OpenOrClose{is_open});
   for (const std::string& id : queue_.advance(now.steady)) {
     const Queue::Person* const person = queue_.find(id);
@@ -100,23 +118,24 @@ SavedQueue TurnScheduler::present(Now now) const {
   for (const Queue::Person* person : queue_.present(now.steady)) {
     queue.push_back(
         {person->id, person->turn ? std::optional(person->turn->circuit) : std::nullopt});
-    if (person->turn && person->session == "") queue.back().name_at_shell = person->name;
+    if (person->turn && person->works_by_hand) queue.back().name_by_hand = person->name;
   }
   return queue;
 }
 
 void TurnScheduler::restore(const SavedQueue& queue, Now now) {
+  // People were waiting, so the ceremony was open. A machine may start with a wrong clock.
+  if (!queue.empty()) clock_.observe(record_.entries().back().time, now.steady);
   for (const SavedPlace& place : queue)
     queue_.restore(place, needs_of(place.contributor), now.steady);
 }
 
 base::Status TurnScheduler::visit(const Participant& caller, const VisitRequest& request, Now now) {
   std::vector<bool> needs = needs_of(caller.id);
-  if (std::ranges::count(needs, true) == 0 || !record_.is_open(now.wall)) return {};
-  const Record::Entries earlier = record_.contributions_of(caller.id);
-  const std::string& name = !earlier.empty()            ? earlier[0]->as<Contribution>()->name
-                            : caller.fixed_name.empty() ? request.name
-                                                        : caller.fixed_name;
+  if (std::ranges::count(needs, true) == 0 || !record_.is_open(settled(now))) return {};
+  const Queue::Person* const known = queue_.find(caller.id);
+  const std::string name =
+      fixed_name_of(caller).value_or(request.name.value_or(known != nullptr ? known->name : ""));
   ZKP_CHECK(queue_.visit(
       {caller.id, name, caller.session, request.works_by_hand || caller.session.empty(),
        /*is_first=*/!request.after, std::move(needs)},
@@ -129,7 +148,7 @@ base::Status TurnScheduler::visit(const Participant& caller, const VisitRequest&
 
 void TurnScheduler::leave(const Participant& caller, Now now) {
   const Queue::Person* const person = queue_.find(caller.id);
-  if (person == nullptr || person->session != caller.session) return;
+  if (person == nullptr || !person->is_in(caller.session)) return;
   queue_.leave(caller.id);
   advance(now);
 }
@@ -138,14 +157,19 @@ View TurnScheduler::view_of(const Participant& caller, Now now) const {
   const Record::Entries own = record_.contributions_of(caller.id);
   View view{.entries = {own.begin(), own.end()},
             .announcement = record_.announcement(),
-            .silence = silence_};
+            .silence = silence_,
+            .contributor = caller.id};
   const Queue::Person* const person = queue_.find(caller.id);
+  const std::optional<std::string> fixed_name = fixed_name_of(caller);
+  view.name = fixed_name.value_or(person != nullptr ? person->name : "");
+  view.is_name_fixed = fixed_name.has_value();
   if (own.size() == lanes_.size()) {
     view.state = View::State::done;
-  } else if (!record_.is_open(now.wall)) {
+  } else if (!record_.is_open(settled(now))) {
     view.state = View::State::closed;
-  } else if (person != nullptr && person->session == caller.session) {
-    view.name = person->name;
+  } else if (!record_.is_open(now.wall)) {
+    view.problem = "the coordinator's clock has jumped past the announced end, and may be wrong";
+  } else if (person != nullptr && person->is_in(caller.session)) {
     view.problem = person->problem;
     view.lost_turns = person->lost_turns;
     if (!person->turn) view.place = queue_.place_of(*person, now.steady);
@@ -159,22 +183,32 @@ View TurnScheduler::view_of(const Participant& caller, Now now) const {
                  .head_bytes = lane.layout->head.size(),
                  .received_bytes = lane.upload ? lane.upload->received_bytes : 0,
                  .time_left = std::chrono::duration_cast<base::Duration>(
-                     queue_.deadline_of(*person) - now.steady)};
+                     queue_.deadline_of(*person) - now.steady),
+                 .refusals = person->turn->refusals};
   }
   return view;
+}
+
+View TurnScheduler::look(Participant caller, Now now) const {
+  const Queue::Person* const person = queue_.find(caller.id);
+  if (person != nullptr) caller.session = person->session.value_or("");
+  return view_of(caller, now);
 }
 
 base::Result<std::size_t> TurnScheduler::find_turn(const Participant& caller, const TurnName& name,
                                                    Now now) {
   const Queue::Person* const person = queue_.find(caller.id);
-  if (person == nullptr || person->session != caller.session || !person->turn ||
+  if (person == nullptr || !person->is_in(caller.session) || !person->turn ||
       person->turn->is_checking || !record_.is_open(now.wall)) {
-    return not_your_turn();
+    return not_your_turn(caller.id, now);
   }
+  // Somebody who has not heard of this turn means an earlier one.
+  if (name.circuit.empty() && !person->turn->is_known && person->lost_turns > 0)
+    return not_your_turn(caller.id, now);
   const std::size_t circuit = person->turn->circuit;
   if (!name.circuit.empty() && (name.circuit != record_.circuits()[circuit].name ||
                                 name.position != lanes_[circuit].layout->contribution_count + 1)) {
-    return not_your_turn();
+    return not_your_turn(caller.id, now);
   }
   queue_.touch(caller.id, now.steady);
   return circuit;
@@ -183,10 +217,11 @@ base::Result<std::size_t> TurnScheduler::find_turn(const Participant& caller, co
 base::Status TurnScheduler::check_upload(const Participant& caller, UploadId upload, Now now) {
   ZKP_TRY(const std::size_t circuit, find_turn(caller, {}, now));
   const std::optional<Arrival>& current = lanes_[circuit].upload;
-  return current && current->number == upload.number ? base::Status() : not_your_turn();
+  return current && current->number == upload.number ? base::Status()
+                                                     : not_your_turn(caller.id, now);
 }
 
-// Ends the turn if the error is the contributor's, and otherwise starts it again.
+// Counts the error if it is the contributor's, and otherwise starts the turn again.
 base::Error TurnScheduler::end_with(const std::string& contributor, const base::Error& error,
                                     Now now) {
   base::Error answer{base::ErrorCode::invalid_argument,
@@ -213,15 +248,16 @@ base::Result<TurnScheduler::UploadId> TurnScheduler::begin_part(const Participan
   ZKP_TRY(const std::size_t circuit, find_turn(caller, name, now));
   Lane& lane = lanes_[circuit];
   const turns::ByteRange sizes = lane.layout->file_sizes;
-  if (whole.size != lane.layout->response_bytes && whole.size - sizes.offset >= sizes.size) {
+  if (whole.size == 0)
+    return end_with(caller.id, {base::ErrorCode::invalid_argument, "the file is empty"}, now);
+  if (whole.size > sizes.offset + sizes.size + kSlackBytes) {
     const std::string file =
         FileNames(record_.beginning(), circuit).after(lane.layout->contribution_count);
     return end_with(
         caller.id,
         {base::ErrorCode::invalid_argument,
-         fmt::format("it has {} bytes, but {} with one more contribution has {} to {}. Send "
-                     "the file that your program has made from it, uncompressed",
-                     whole.size, file, sizes.offset, sizes.offset + sizes.size - 1)},
+         fmt::format("the file was not made from {}, because it has {} bytes instead of about {}",
+                     file, whole.size, sizes.offset)},
         now);
   }
   if (whole.offset == 0) {
@@ -254,12 +290,14 @@ base::Result<TurnScheduler::Check> TurnScheduler::begin_check(const Participant&
   queue_.begin_check(caller.id);
   effects_.emplace_back(Wake{caller.id});
   const Queue::Person& person = *queue_.find(caller.id);
-  return Check{{.circuit = record_.circuits()[upload.circuit].name,
-                .position = lanes_[upload.circuit].layout->contribution_count + 1,
-                .name = person.name,
-                .contributor = caller.id},
-               upload.circuit,
-               person.turn->number};
+  return Check{
+      {.circuit = record_.circuits()[upload.circuit].name,
+       .position = lanes_[upload.circuit].layout->contribution_count + 1,
+       .name = person.name,
+       .contributor = caller.id},
+      upload.circuit,
+      person.turn->number,
+      lanes_[upload.circuit].upload->size_bytes == lanes_[upload.circuit].layout->response_bytes};
 }
 
 base::Status TurnScheduler::end_check(const Check& check, const base::Status& outcome, Now now) {
@@ -268,9 +306,10 @@ base::Status TurnScheduler::end_check(const Check& check, const base::Status& ou
     return {};
   }
   const Queue::Person* const holder = queue_.holder_of(check.circuit);
-  if (holder == nullptr || holder->turn->number != check.turn) return not_your_turn();
+  if (holder == nullptr || holder->turn->number != check.turn)
+    return not_your_turn(check.claim.contributor, now);
   const base::Error error = end_with(check.claim.contributor, outcome.error(), now);
-  return record_.is_open(now.wall) ? error : not_your_turn();
+  return record_.is_open(now.wall) ? error : not_your_turn(check.claim.contributor, now);
 }
 
 }  // namespace zkp::ceremony::server

@@ -6,6 +6,7 @@
 
 #include "ceremony/server/messages.h"
 #include "ceremony/server/queue.h"
+#include "ceremony/server/settled_time.h"
 
 namespace zkp::ceremony::server {
 
@@ -17,8 +18,8 @@ namespace zkp::ceremony::server {
 // that has no receipt.
 //
 // The functions for a turn fail with conflict if the caller does not have that turn, with
-// invalid_argument if the upload is wrong, which ends the turn, and with unavailable if the disk
-// has failed, after which the turn starts again.
+// invalid_argument if the upload is wrong, after which another one may follow, and with unavailable
+// if the disk has failed, after which the turn starts again.
 class TurnScheduler {
  public:
   using Layout = turns::TurnLayout;
@@ -44,7 +45,7 @@ class TurnScheduler {
   struct DiscardUpload {
     std::size_t circuit;
   };
-  struct EndOfTurn {  // A turn has ended without a contribution.
+  struct EndOfTurn {  // A turn has ended without a contribution, or a file was refused.
     const char* how;
     std::string contributor, name, problem;
   };
@@ -64,6 +65,10 @@ class TurnScheduler {
     return lanes_[circuit].layout;
   }
 
+  // No contribution is accepted while the wall clock is past the announced end. But contributors are
+  // sent away only when this time is past it too, so that a clock that is wrong for a while loses nobody.
+  [[nodiscard]] base::Time settled(Now now) const { return clock_.at(now.wall, now.steady); }
+
   // Ends the turns that are overdue, and gives out those that are free.
   void advance(Now now);
   void end_turns_unless(const std::function<bool(const std::string&)>& is_admitted);
@@ -77,6 +82,8 @@ class TurnScheduler {
     return queue_.find(contributor) != nullptr;
   }
   [[nodiscard]] View view_of(const Participant& caller, Now now) const;
+  // Returns the view for somebody who comes back, and who may have had another session.
+  [[nodiscard]] View look(Participant caller, Now now) const;
 
   // Returns the circuit of the caller's turn.
   base::Result<std::size_t> find_turn(const Participant& caller, const TurnName& name, Now now);
@@ -98,6 +105,7 @@ class TurnScheduler {
     Contribution claim;  // It lacks only what the check finds in the upload.
     std::size_t circuit;
     std::uint64_t turn;
+    bool is_response;  // Otherwise the upload is a whole file.
   };
   // REQUIRES: the upload is complete.
   base::Result<Check> begin_check(const Participant& caller, UploadId upload, Now now);
@@ -114,12 +122,15 @@ class TurnScheduler {
   };
 
   [[nodiscard]] std::vector<bool> needs_of(const std::string& contributor) const;
+  [[nodiscard]] std::optional<std::string> fixed_name_of(const Participant& caller) const;
+  [[nodiscard]] base::Error not_your_turn(const std::string& contributor, Now now) const;
   base::Status check_upload(const Participant& caller, UploadId upload, Now now);
   void discard_upload(std::size_t circuit);
   base::Error end_with(const std::string& contributor, const base::Error& error, Now now);
 
   const Record& record_;
   const base::Duration silence_;
+  SettledTime clock_;
   Queue queue_;
   std::vector<Lane> lanes_;
   std::uint64_t upload_count_ = 0;

@@ -83,15 +83,54 @@ TEST_F(CeremonyTurns, ATurnIsCompleteOnlyWithItsEntry) {
   EXPECT_EQ(take_count_of<TurnScheduler::DiscardUpload>(), 1);
 }
 
-TEST_F(CeremonyTurns, AWrongUploadCostsTheTurnButAFailedDiskDoesNot) {
+TEST_F(CeremonyTurns, OnlyManyWrongUploadsCostTheTurn) {
   const auto end_with = [&](ErrorCode code) {
     return scheduler_->end_check(begin_check(), base::Error{code, "why"}, at(0)).error().code;
   };
   EXPECT_EQ(end_with(ErrorCode::resource_exhausted), ErrorCode::unavailable);
   EXPECT_EQ(states(), std::pair(State::turn, State::waiting));
-  EXPECT_EQ(end_with(ErrorCode::failed_precondition), ErrorCode::invalid_argument);
+  for (unsigned count = 0; count < Queue::kMaxRefusals; ++count) {
+    EXPECT_EQ(states(), std::pair(State::turn, State::waiting));
+    EXPECT_EQ(end_with(ErrorCode::failed_precondition), ErrorCode::invalid_argument);
+  }
   EXPECT_EQ(states(), std::pair(State::waiting, State::turn));
-  EXPECT_EQ(take_count_of<TurnScheduler::EndOfTurn>(), 1);
+}
+
+TEST_F(CeremonyTurns, ATurnByHandOutlastsSilenceAndARestartUntilItsEnd) {
+  ASSERT_TRUE(scheduler_->visit(alice_, {.name = "Alice", .works_by_hand = true}, at(0)).ok());
+  const SavedQueue saved = scheduler_->present(at(0));
+  scheduler_.emplace(record_, TurnScheduler::Options{});
+  use_latest_file();
+  scheduler_->restore(saved, at(0));
+  ASSERT_TRUE(scheduler_->visit(bob_, {}, at(590)).ok());
+  ASSERT_TRUE(scheduler_->visit(alice_, {.works_by_hand = true, .after = "none"}, at(591)).ok());
+  EXPECT_EQ(states(591), std::pair(State::turn, State::waiting));
+  EXPECT_EQ(scheduler_->look({alice_.id, "", ""}, at(591)).name, "Alice");
+  ASSERT_TRUE(scheduler_->visit(bob_, {}, at(601)).ok());
+  EXPECT_THAT(scheduler_->find_turn(alice_, {}, at(601)).error().message,
+              testing::HasSubstr("your turn has ended: your turn took too long"));
+}
+
+TEST_F(CeremonyTurns, AClockThatIsWrongForAWhileSendsNobodyAway) {
+  const auto ahead = [](int second) {
+    return TurnScheduler::Now{at(second).steady, at(second).wall + std::chrono::days(1)};
+  };
+  for (const bool restarts : {false, true}) {
+    if (restarts) {
+      const SavedQueue saved = scheduler_->present(at(0));
+      scheduler_.emplace(record_, TurnScheduler::Options{});
+      use_latest_file();
+      scheduler_->restore(saved, at(0));
+    }
+    scheduler_->advance(ahead(1));
+    EXPECT_EQ(scheduler_->view_of(bob_, ahead(3)).state, State::waiting);
+    EXPECT_FALSE(scheduler_->find_turn(alice_, {}, ahead(3)).ok());
+    scheduler_->advance(at(4));
+    EXPECT_EQ(take_count_of<TurnScheduler::OpenOrClose>(), 0);
+  }
+  scheduler_->advance(ahead(5));
+  scheduler_->advance(ahead(605));
+  EXPECT_EQ(scheduler_->view_of(bob_, ahead(605)).state, State::closed);
 }
 
 TEST_F(CeremonyTurns, AnUploadContinuesAtItsEndOrBeginsAgain) {

@@ -1,9 +1,7 @@
 #include "ceremony/turns/input_proof.h"
 
 #include <numeric>
-#include <utility>
 
-#include "ceremony/turns/key_points.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/pairing/pairing.h"
 #include "prover/math/parallel/loops.h"
@@ -57,8 +55,10 @@ void combine_weights(std::span<const Fr> factors, std::span<const Fr> rhos, std:
 }
 
 // Checks a random combination of the proofs, which takes one MSM however many they are.
+// The points of the first key count without the dimension `lost`.
 base::Result<bool> do_all_hold(std::span<const InputProof> proofs, const KeyPoints& first,
-                               const Job& job, const Pieces& pieces) {
+                               const std::optional<UnusedDimension>& lost, const Job& job,
+                               const Pieces& pieces) {
   std::vector<Fr> factors, rhos;
   std::vector<math::PointPair> pairs;
   for (const InputProof& proof : proofs) {
@@ -76,8 +76,33 @@ base::Result<bool> do_all_hold(std::span<const InputProof> proofs, const KeyPoin
                          sum = sum + more;
                          return {};
                        }));
+  if (lost) {
+    Fr share = Fr::zero();  // Each term is a geometric sum of rho^(c + i) w^i.
+    for (std::size_t k = 0; k < rhos.size(); ++k) {
+      share = share + factors[k] * rhos[k].power(first.count_of(0)) *
+                          (rhos[k].power(first.count_of(1)) - Fr::one()) *
+                          (rhos[k] * lost->root - Fr::one()).inverse();
+    }
+    sum = sum + -(lost->mean * share);
+  }
   pairs.push_back({-sum.to_affine(), math::g2_generator()});
   return math::pairing_product(pairs).is_one();
+}
+
+// Returns the proofs from the first one on that does not hold.
+base::Result<std::span<const InputProof>> skip_right_ones(
+    std::span<const InputProof> proofs, const KeyPoints& first,
+    const std::optional<UnusedDimension>& lost, const Job& job, const Pieces& pieces) {
+  if (proofs.empty()) return proofs;
+  ZKP_TRY(const bool are_right, do_all_hold(proofs, first, lost, job, pieces));
+  if (are_right) return proofs.last(0);
+  std::span<const InputProof> suspects = proofs;
+  while (suspects.size() > 1) {
+    const auto half = suspects.first(suspects.size() / 2);
+    ZKP_TRY(const bool is_later, do_all_hold(half, first, lost, job, pieces));
+    suspects = is_later ? suspects.subspan(half.size()) : half;
+  }
+  return std::span(suspects.begin(), proofs.end());
 }
 
 }  // namespace
@@ -89,20 +114,6 @@ Fr input_weight(const G1Affine& delta_after) {
   return math::ChaCha(hash.finish()).draw_scalar();
 }
 
-base::Result<math::G1> input_sum(std::span<const G1Affine> points, std::uint64_t first,
-                                 const Fr& rho, const Job& job) {
-  constexpr std::size_t kWeightsPerTask = 4096;
-  std::vector<math::Uint256> weights(points.size());
-  math::parallel::for_chunks(weights.size(), kWeightsPerTask,
-                             [&](std::size_t begin, std::size_t end) {
-                               Fr power = rho.power(first + begin);
-                               for (std::size_t i = begin; i < end; ++i) {
-                                 weights[i] = std::exchange(power, power * rho).to_standard();
-                               }
-                             });
-  return math::msm(points, weights, job.kernels, {.stop = job.stop});
-}
-
 base::Result<std::optional<std::size_t>> find_wrong_input(const Hosting::Keys& keys,
                                                           std::span<const InputClaim> claims,
                                                           const Job& job, const Pieces& pieces) {
@@ -110,7 +121,8 @@ base::Result<std::optional<std::size_t>> find_wrong_input(const Hosting::Keys& k
   ZKP_TRY(const auto last_key, systems::groth16::ZkeyLayout::parse(keys.last));
   const KeyPoints first(keys.first, first_key), last(keys.last, last_key);
   ZKP_TRY(const Delta delta, read_delta(last_key));
-  ZKP_CHECK(check_divided(first, last, {math::g2_generator(), delta.g2}, job, pieces));
+  ZKP_TRY(const auto lost,
+          check_divided(first, last, {math::g2_generator(), delta.g2}, job, pieces));
 
   ZKP_TRY(const KeyContributions all, read_key_contributions(last_key));
   std::vector<InputProof> proofs;
@@ -119,16 +131,12 @@ base::Result<std::optional<std::size_t>> find_wrong_input(const Hosting::Keys& k
     if (!proof) return std::optional(claim.position);
     proofs.push_back(*proof);
   }
-  if (proofs.empty()) return std::optional<std::size_t>();
-  ZKP_TRY(const bool are_right, do_all_hold(proofs, first, job, pieces));
-  if (are_right) return std::optional<std::size_t>();
-  std::span<const InputProof> suspects = proofs;
-  while (suspects.size() > 1) {
-    const auto half = suspects.first(suspects.size() / 2);
-    ZKP_TRY(const bool is_later, do_all_hold(half, first, job, pieces));
-    suspects = is_later ? suspects.subspan(half.size()) : half;
+  ZKP_TRY(auto rest, skip_right_ones(proofs, first, std::nullopt, job, pieces));
+  // Those who came after a contribution in bellman's format were given one dimension less.
+  if (lost) {
+    ZKP_TRY(rest, skip_right_ones(rest, first, lost, job, pieces));
   }
-  return std::optional(suspects.front().position);
+  return rest.empty() ? std::optional<std::size_t>() : rest.front().position;
 }
 
 }  // namespace zkp::ceremony::turns::inline ZKP_CURVE

@@ -2,6 +2,7 @@
 
 #include <optional>
 
+#include "ceremony/turns/key_points.h"
 #include "ceremony/turns/turns.h"
 #include "prover/tools/trusted_setup/groth16/key_contributions.h"
 
@@ -26,10 +27,6 @@ namespace zkp::ceremony::turns::inline ZKP_CURVE {
 
 // Returns rho for the contribution that has resulted in this delta.
 math::Fr input_weight(const G1Affine& delta_after);
-
-// Returns the sum of rho^(first + i) points[i]. REQUIRES: the points are in G1.
-base::Result<math::G1> input_sum(std::span<const G1Affine> points, std::uint64_t first,
-                                 const math::Fr& rho, const Job& job);
 
 // Implements Hosting::find_wrong_input().
 base::Result<std::optional<std::size_t>> find_wrong_input(const Hosting::Keys& keys,

@@ -1,5 +1,10 @@
 #include "ceremony/turns/key_points.h"
 
+#include <bit>
+#include <utility>
+
+#include "prover/math/ntt/roots.h"
+#include "prover/math/parallel/loops.h"
 #include "prover/tools/trusted_setup/combination.h"
 #include "prover/tools/trusted_setup/pieces.h"
 
@@ -24,9 +29,40 @@ base::Status KeyPoints::read(circom::PointChecks checks, const Job& job, const P
   return {};
 }
 
-base::Status check_divided(const KeyPoints& before, const KeyPoints& after,
-                           const Multiplication<G2Affine>& delta, const Job& job,
-                           const Pieces& pieces) {
+base::Result<math::G1> input_sum(std::span<const G1Affine> points, std::uint64_t first,
+                                 const math::Fr& rho, const Job& job) {
+  constexpr std::size_t kWeightsPerTask = 4096;
+  std::vector<math::Uint256> weights(points.size());
+  math::parallel::for_chunks(weights.size(), kWeightsPerTask,
+                             [&](std::size_t begin, std::size_t end) {
+                               math::Fr power = rho.power(first + begin);
+                               for (std::size_t i = begin; i < end; ++i) {
+                                 weights[i] = std::exchange(power, power * rho).to_standard();
+                               }
+                             });
+  return math::msm(points, weights, job.kernels, {.stop = job.stop});
+}
+
+base::Result<UnusedDimension> UnusedDimension::of(const KeyPoints& points, const Job& job,
+                                                  const Pieces& pieces) {
+  const std::size_t c_count = points.count_of(0), n = points.count_of(1);
+  const math::Fr root = math::root_of_order(static_cast<std::size_t>(std::countr_zero(n)));
+  auto sum = math::G1::infinity();
+  ZKP_CHECK(points.read(circom::PointChecks::none, job, pieces,
+                        [&](std::span<const G1Affine> some, std::uint64_t first) -> base::Status {
+                          if (first < c_count) return {};
+                          ZKP_TRY(const math::G1 more,
+                                  input_sum(some, first - c_count, root.inverse(), job));
+                          sum = sum + more;
+                          return {};
+                        }));
+  return UnusedDimension{root, sum * math::Fr::from_u64(n).inverse()};
+}
+
+base::Result<std::optional<UnusedDimension>> check_divided(const KeyPoints& before,
+                                                           const KeyPoints& after,
+                                                           const Multiplication<G2Affine>& delta,
+                                                           const Job& job, const Pieces& pieces) {
   const base::Error wrong = invalid_key("a point of C or H was not divided by delta's secret");
   if (before.parts[0].size() != after.parts[0].size() ||
       before.parts[1].size() != after.parts[1].size()) {
@@ -61,7 +97,24 @@ base::Status check_divided(const KeyPoints& before, const KeyPoints& after,
   };
   ZKP_TRY(const G1Affine sum_after, sum_of(after, circom::PointChecks::subgroup));
   ZKP_TRY(const G1Affine sum_before, sum_of(before, circom::PointChecks::none));
-  return same_ratio({sum_after, sum_before}, delta) ? base::Status() : wrong;
+  if (same_ratio({sum_after, sum_before}, delta)) return std::optional<UnusedDimension>();
+
+  ZKP_TRY(const UnusedDimension unused, UnusedDimension::of(before, job, pieces));
+  Weights weights(seed);
+  math::Fr share = math::Fr::zero(), power = math::Fr::one();
+  ZKP_CHECK(before.read(circom::PointChecks::none, job, pieces,
+                        [&](std::span<const G1Affine> points, std::uint64_t first) -> base::Status {
+                          for (const math::Uint256& weight :
+                               random_weights(points.size(), weights)) {
+                            if (first < before.count_of(0)) break;
+                            share = share + math::Fr::from_standard(weight) * power;
+                            power = power * unused.root;
+                          }
+                          return {};
+                        }));
+  const G1Affine rest = (-(unused.mean * share) + sum_before).to_affine();
+  if (!same_ratio({sum_after, rest}, delta)) return wrong;
+  return std::optional(unused);
 }
 
 }  // namespace zkp::ceremony::turns::inline ZKP_CURVE

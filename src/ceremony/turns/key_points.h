@@ -1,8 +1,9 @@
 #pragma once
 
 #include <array>
+#include <optional>
 
-#include "prover/tools/memory_plan.h"
+#include "ceremony/turns/turns.h"
 #include "prover/tools/trusted_setup/groth16/key_contributions.h"
 
 namespace zkp::ceremony::turns::inline ZKP_CURVE {
@@ -25,14 +26,35 @@ struct KeyPoints {
   base::Status read(circom::PointChecks checks, const Job& job, const Pieces& pieces,
                     const Visit& visit) const;
 
+  [[nodiscard]] std::size_t count_of(std::size_t part) const {
+    return parts[part].size() / sizeof(G1Affine);
+  }
+
   base::ByteView whole;  // The file that contains the parts.
   std::array<base::ByteView, 2> parts;
 };
 
+// Returns the sum of rho^(first + i) points[i]. REQUIRES: the points are in G1.
+base::Result<math::G1> input_sum(std::span<const G1Affine> points, std::uint64_t first,
+                                 const math::Fr& rho, const Job& job);
+
+// No proof needs the last of the n dimensions of H, and bellman's format leaves it out. With the root
+// of unity w of order n, that subtracts w^i D from H[i], where D is the mean of w^-j H[j].
+struct UnusedDimension {
+  static base::Result<UnusedDimension> of(const KeyPoints& points, const Job& job,
+                                          const Pieces& pieces);
+
+  math::Fr root;  // This is w.
+  math::G1 mean;  // This is D.
+};
+
 // Checks that the points of `after` are in G1, and are those of `before` divided by the secret that
-// has multiplied delta. REQUIRES: the points of `before` are in G1.
-base::Status check_divided(const KeyPoints& before, const KeyPoints& after,
-                           const Multiplication<G2Affine>& delta, const Job& job,
-                           const Pieces& pieces);
+// has multiplied delta. They may have lost the unused dimension, and the result says so. Nothing else
+// may be there, or later contributors would divide it (input_proof.h).
+// REQUIRES: the points of `before` are in G1.
+base::Result<std::optional<UnusedDimension>> check_divided(const KeyPoints& before,
+                                                           const KeyPoints& after,
+                                                           const Multiplication<G2Affine>& delta,
+                                                           const Job& job, const Pieces& pieces);
 
 }  // namespace zkp::ceremony::turns::inline ZKP_CURVE

@@ -33,7 +33,17 @@ base::Error refusal(std::string_view text) {
 }
 
 base::Status check_continues(const ListOfUpload& lists) {
-  if (lists.uploaded_count != lists.own_count + 1) {
+  if (base::as_text(lists.uploaded) == base::as_text(lists.own)) {
+    return refusal(
+        "this is the file that you have downloaded. Send the new one that your program has "
+        "written");
+  }
+  if (lists.uploaded_count <= lists.own_count) {
+    return refusal(
+        "the file is out of date, because somebody has contributed meanwhile. Download the file of "
+        "this turn, and contribute to that");
+  }
+  if (lists.uploaded_count > lists.own_count + 1) {
     return refusal(fmt::format(
         "the file has {} contributions, want {}: contribute once to the file of this turn",
         lists.uploaded_count, lists.own_count + 1));

@@ -3,6 +3,8 @@
 #include "ceremony/turns/contributors.h"
 #include "ceremony/turns/input_proof.h"
 #include "ceremony/turns/test_turns.h"
+#include "prover/math/ntt/roots.h"
+#include "prover/tools/trusted_setup/groth16/bellman.h"
 #include "prover/tools/trusted_setup/groth16/first_key.h"
 #include "prover/tools/trusted_setup/groth16/verify_key.h"
 
@@ -84,7 +86,12 @@ TEST_P(EachPhase, TheSizeOfThePiecesDoesNotChangeTheResponse) {
 TEST_P(EachPhase, AResponseIsOnlyAcceptedForItsOwnTurn) {
   const Bytes next = accept(turns_, file_, response_.bytes)->file;
   EXPECT_FALSE(accept(turns_, next, response_.bytes).ok());
-  EXPECT_THAT(problem_of(accept(turns_, next, next)), HasSubstr("contribute once"));
+  EXPECT_THAT(problem_of(accept(turns_, next, next)), HasSubstr("that you have downloaded"));
+  const Bytes rival = accept(turns_, file_, respond_to(turns_, challenge_, seed(2))->bytes)->file;
+  EXPECT_THAT(problem_of(accept(turns_, next, rival)), HasSubstr("contributed meanwhile"));
+  const Bytes later =
+      accept(turns_, next, respond_to(turns_, challenge_of(turns_, next), seed(3))->bytes)->file;
+  EXPECT_THAT(problem_of(accept(turns_, file_, later)), HasSubstr("contribute once"));
 }
 
 TEST_P(EachPhase, NoChangedResponseIsAccepted) {
@@ -161,6 +168,50 @@ TEST(Turns, TheInputProofShowsWhoWasGivenAnotherPoint) {
   };
   EXPECT_EQ(wrong_input(next.file), std::nullopt);
   EXPECT_EQ(wrong_input(forged), 1U);
+}
+
+Bytes through_bellman(const Bytes& key) {
+  const auto layout = systems::groth16::ZkeyLayout::parse(key).value();
+  Bytes challenge, response, next;
+  math::ChaCha secrets(seed(7).reveal());
+  EXPECT_TRUE(export_bellman(layout, append_to(challenge), fast_job()).ok());
+  EXPECT_TRUE(contribute_to_bellman(*BellmanLayout::parse(challenge), secrets, append_to(response),
+                                    fast_job())
+                  .ok());
+  EXPECT_TRUE(
+      import_bellman(layout, *BellmanLayout::parse(response), "", append_to(next), fast_job())
+          .ok());
+  return next;
+}
+
+TEST(Turns, BellmansFormatMayDropTheUnusedDimensionButPutNothingThere) {
+  const Turns& turns = key_turns();
+  Bytes first;
+  ASSERT_TRUE(
+      write_first_key({file_of_this_curve("product.r1cs"), file_of_this_curve("product.ptau")},
+                      SetupPieces::within(1 << 28), append_to(first), fast_job())
+          .ok());
+  const auto answer = [&](const Bytes& key, std::uint64_t number) {
+    return accept(turns, key, respond_to(turns, challenge_of(turns, key), seed(number))->bytes)
+        .value();
+  };
+  const Next before = answer(first, 1);
+  Bytes imported = through_bellman(before.file);
+  const Next after = answer(accept(turns, before.file, imported).value().file, 2);
+  const auto wrong_input = [&](const std::vector<InputClaim>& claims) {
+    return find_wrong_input({first, after.file}, claims, fast_job(), powers::kTinyPieces).value();
+  };
+  EXPECT_EQ(wrong_input({{1, before.accepted.delta_g2}, {3, after.accepted.delta_g2}}),
+            std::nullopt);
+
+  const ByteRange h = turns.layout_of(imported)->points[1];
+  const std::size_t n = h.size / sizeof(G1Affine);
+  const Fr root = math::root_of_order(static_cast<std::size_t>(std::countr_zero(n)));
+  for (std::size_t i = 0; i < n; ++i) {
+    const std::size_t at = h.offset + i * sizeof(G1Affine);
+    put(imported, at, (generator() * root.power(i) + get<G1Affine>(imported, at)).to_affine());
+  }
+  EXPECT_THAT(problem_of(accept(turns, before.file, imported)), HasSubstr("was not divided"));
 }
 
 }  // namespace

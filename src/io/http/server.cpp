@@ -1,6 +1,7 @@
 #include "io/http/server.h"
 
 #include <condition_variable>
+#include <map>
 #include <mutex>
 #include <set>
 #include <thread>
@@ -11,6 +12,7 @@
 #include "base/log/log.h"
 #include "base/text/host.h"
 #include "io/http/awaiting.h"
+#include "io/http/client_address.h"
 #include "io/http/connection.h"
 
 namespace zkp::io::http {
@@ -183,6 +185,11 @@ class AsioServer final : public Server {
   }
 
   void begin(tcp::socket socket) {
+    error_code gone;
+    const asio::ip::address client = client_of(socket.remote_endpoint(gone).address());
+    std::size_t& own_count = counts_by_client_[client];
+    if (own_count >= context_.options.max_connections_per_address) return;
+    ++own_count;
     const auto executor = socket.get_executor();
     const bool only_probes = connection_count_ >= context_.options.max_connections;
     auto connection = std::make_shared<Connection>(std::move(socket), context_, only_probes);
@@ -194,11 +201,15 @@ class AsioServer final : public Server {
     }
     asio::co_spawn(
         executor, [connection] { return connection->serve(); },
-        [this, connection](const std::exception_ptr&) { remove_connection(connection); });
+        [this, connection, client](const std::exception_ptr&) {
+          remove_connection(connection, client);
+        });
   }
 
-  void remove_connection(const std::shared_ptr<Connection>& connection) {
-    asio::post(acceptor_.get_executor(), [this, only_probes = connection->only_probes()] {
+  void remove_connection(const std::shared_ptr<Connection>& connection,
+                         const asio::ip::address& client) {
+    asio::post(acceptor_.get_executor(), [this, client, only_probes = connection->only_probes()] {
+      if (--counts_by_client_[client] == 0) counts_by_client_.erase(client);
       --(only_probes ? probe_connection_count_ : connection_count_);
       context_.is_crowded = 2 * connection_count_ > context_.options.max_connections;
       accept_timer_.cancel();
@@ -215,6 +226,7 @@ class AsioServer final : public Server {
   std::condition_variable all_closed_;
   // Only the acceptor's strand uses these counters.
   std::size_t connection_count_ = 0, probe_connection_count_ = 0;
+  std::map<asio::ip::address, std::size_t> counts_by_client_;
   std::string address_;
   // Suspended coroutines use everything above, so io_ comes last and is destroyed first.
   asio::io_context io_;

@@ -28,6 +28,8 @@ struct HttpServerOptions {
   std::size_t threads = 2;
   Sites sites;                         // The host names and web origins that requests may have.
   std::size_t max_connections = 4800;  // One Request::owner gets at most 7/8 of them.
+  // Further connections from one client_of() are closed at once, so silent ones count too.
+  std::size_t max_connections_per_address = SIZE_MAX;
   // The number of extra connections, which serve one probe (such as /health) each and answer 503
   // to other requests. Clients beyond these wait in the kernel's queue.
   std::size_t probe_connections = 64;

@@ -355,6 +355,14 @@ TEST_F(ServerTest, MakesNewConnectionsWaitWhenThereAreTooMany) {
   EXPECT_EQ(second.get(), 200U);
 }
 
+TEST_F(ServerTest, ClosesFurtherConnectionsOfOneAddressEvenIfAllAreSilent) {
+  options_.max_connections_per_address = 2;
+  start();
+  auto first = client(), second = client(), third = client();
+  EXPECT_TRUE(third.closed());
+  EXPECT_EQ(second.get("/hello/1").status, 200U);
+}
+
 TEST_F(ServerTest, AClosedConnectionFreesItsReservation) {
   options_.max_connections = 1;
   options_.probe_connections = 0;

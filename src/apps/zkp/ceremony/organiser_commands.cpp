@@ -1,4 +1,5 @@
-// The commands of `zkp ceremony` that work on its folder: init, announce, serve, invite and finish.
+// The commands of `zkp ceremony` that work on its folder: init, announce, serve, invite, backup and
+// finish.
 #include <deque>
 
 #include <fmt/format.h>
@@ -9,6 +10,7 @@
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/key_warnings.h"
 #include "base/text/host.h"
+#include "ceremony/backup.h"
 #include "ceremony/beacon.h"
 #include "ceremony/contributor/remote.h"
 #include "ceremony/create.h"
@@ -20,6 +22,7 @@
 #include "cli/output/answer.h"
 #include "cli/output/table.h"
 #include "cli/program/program.h"
+#include "files/text_encoding.h"
 #include "io/curl/url.h"
 
 namespace zkp::apps {
@@ -55,7 +58,7 @@ void declare_leniency(CLI::App& command, bool& trusts_powers, bool& allows_insec
 
 struct InitArguments {
   std::string folder, ptau, title, description, curve = "bn128";
-  std::vector<std::string> circuits;
+  std::vector<std::string> circuits, keys;
   unsigned power = 0;
   bool trusts_powers = false, allows_insecure = false;
 };
@@ -129,7 +132,13 @@ base::Status init(const InitArguments& arguments, const cli::Environment& enviro
   ceremony::CeremonyPlan plan{.title = title,
                               .description = arguments.description,
                               .curve = tools_of_file(ptau.bytes()).curve(),
-                              .ptau = {{arguments.ptau, ptau.bytes()}}};
+                              .ptau = {{arguments.ptau, ptau.bytes()}},
+                              .allows_insecure = arguments.allows_insecure};
+  std::deque<UserFile> keys;
+  for (const std::string& path : arguments.keys) {
+    ZKP_TRY(auto key, UserFile::open(path, Kind::zkey));
+    plan.keys.push_back({path, keys.emplace_back(std::move(key)).bytes()});
+  }
   std::deque<R1csFile> files;
   for (const std::string& argument : arguments.circuits) {
     const auto [name, path] = name_and_path(argument);
@@ -149,14 +158,15 @@ struct AnnounceArguments {
 };
 
 base::Status announce(const AnnounceArguments& arguments, const cli::Environment&) {
-  if (arguments.ends.empty() && arguments.beacon.empty()) {
+  const bool has_end = !arguments.ends.empty() && arguments.ends != "never";
+  if (!has_end && arguments.beacon.empty()) {
     return wrong_arguments(
         "want --ends, after which a round of drand is the beacon, or --beacon with the name of "
         "another value");
   }
   const base::Time now = base::SystemClock().now();
   ceremony::Announcement announcement{.beacon = arguments.beacon};
-  if (!arguments.ends.empty()) {
+  if (has_end) {
     ZKP_TRY(announcement.ends, about_file("--ends", ceremony::parse_end(arguments.ends, now)));
   }
   if (arguments.beacon.empty()) {
@@ -173,6 +183,13 @@ base::Status announce(const AnnounceArguments& arguments, const cli::Environment
   ZKP_CHECK(folder.refresh(lock));
   if (folder.record().ending() != nullptr)
     return base::Error{base::ErrorCode::conflict, "the ceremony is finished"};
+  if (const auto* earlier = folder.record().announcement();
+      earlier != nullptr && arguments.ends.empty()) {
+    announcement.ends = earlier->as<ceremony::Announcement>()->ends;
+    if (announcement.ends && *announcement.ends <= now)
+      return wrong_arguments(
+          "the announced end has passed, so a new beacon needs a new end: give --ends");
+  }
   ZKP_CHECK(folder.append(lock, announcement, now));
   fmt::print("The beacon will be {}.\n", announcement.beacon);
   if (announcement.ends)
@@ -276,10 +293,21 @@ base::Status serve(const ServeArguments& arguments, const cli::Environment& envi
 }
 
 struct InviteArguments {
-  std::string folder, public_url;
+  std::string folder, public_url, names_file;
   std::vector<std::string> names;
   std::size_t count = 1;
 };
+
+base::Result<std::vector<std::string>> names_of(const InviteArguments& arguments) {
+  std::vector<std::string> names;
+  std::ranges::transform(arguments.names, std::back_inserter(names),
+                         ceremony::without_direction_marks);
+  if (!names.empty()) return names;
+  if (arguments.names_file.empty()) return std::vector<std::string>(arguments.count);
+  ZKP_TRY(const auto file, UserFile::open_packed(arguments.names_file, Kind::json));
+  ZKP_TRY_FILE(const auto text, arguments.names_file, files::to_utf8(file.bytes()));
+  return about_file(arguments.names_file, ceremony::parse_names(base::as_text(text.reveal())));
+}
 
 base::Status invite(const InviteArguments& arguments, const cli::Environment& environment) {
   ZKP_TRY(const auto folder, ceremony::Folder::open(arguments.folder));
@@ -290,8 +318,7 @@ base::Status invite(const InviteArguments& arguments, const cli::Environment& en
   if (url.empty()) url = fmt::format("http://{}", kUsualAddress);
   ZKP_TRY(const auto link,
           about_file("--public-url", ceremony::contributor::CeremonyLink::parse(url)));
-  const std::vector names =
-      arguments.names.empty() ? std::vector<std::string>(arguments.count) : arguments.names;
+  ZKP_TRY(const auto names, names_of(arguments));
   ZKP_TRY(const auto lock, folder.lock());
   ZKP_TRY(const auto tokens,
           ceremony::add_invitations(folder.private_path(), names, environment.random));
@@ -306,6 +333,22 @@ base::Status invite(const InviteArguments& arguments, const cli::Environment& en
     cli::warn({link.url,
                "only this machine can open these links. Give `serve` or `invite` a --public-url"});
   }
+  return {};
+}
+
+struct BackupArguments {
+  std::string folder, target;
+};
+
+base::Status back_up(const BackupArguments& arguments, const cli::Environment& environment) {
+  ZKP_TRY(auto folder, ceremony::Folder::open(arguments.folder));
+  ZKP_CHECK(ceremony::back_up(folder, arguments.target,
+                              {environment.kernels, environment.random, environment.stop}));
+  ZKP_CHECK(ceremony::server::write_record_page(std::filesystem::path(arguments.target) /
+                                                ceremony::Folder::kPublic));
+  fmt::print(
+      "{} has the ceremony up to entry {}. Keep it private, because it has the signing key.\n",
+      cli::printable(arguments.target), folder.record().entries().size());
   return {};
 }
 
@@ -358,6 +401,12 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
                             "Hold phase 1 instead, for circuits of up to 2^POWER constraints")
                 ->check(CLI::Range(1U, tools::trusted_setup::kMaxPower))
                 ->excludes(circuits, ptau);
+        command
+            .add_option(
+                "--zkey", arguments.keys,
+                "Take over a running ceremony from this latest key of a circuit; can be repeated")
+            ->allow_extra_args(false)
+            ->excludes(power);
         command.add_option("--curve", arguments.curve, "For phase 1: bn128 or bls12381")
             ->capture_default_str()
             ->needs(power);
@@ -373,9 +422,9 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
       "Announce the end, and the future public value that will be the beacon",
       [](CLI::App& command, AnnounceArguments& arguments) {
         declare_folder(command, arguments.folder);
-        command.add_option(
-            "--ends", arguments.ends,
-            "When contributions end: a time such as 2027-01-31T18:00Z, or a span such as 3h");
+        command.add_option("--ends", arguments.ends,
+                           "When contributions end: a time such as 2027-01-31T18:00Z, a span such "
+                           "as 3h, or never");
         command.add_option(
             "--beacon", arguments.beacon,
             "Names the value in words; by default, it is drand's round after the end");
@@ -393,16 +442,32 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
         auto* const count = command.add_option("--count", arguments.count, "Number of links")
                                 ->capture_default_str()
                                 ->check(CLI::Range(std::size_t{1}, ceremony::kMaxInvitations));
+        auto* const name =
+            command
+                .add_option("--name", arguments.names,
+                            "Make a link that contributes under this name; can be repeated")
+                ->allow_extra_args(false)
+                ->check(cli::refuse_empty)
+                ->excludes(count);
         command
-            .add_option("--name", arguments.names,
-                        "Make a link that contributes under this name; can be repeated")
-            ->allow_extra_args(false)
+            .add_option(
+                "--names", arguments.names_file,
+                "Do the same for each line of this file, such as a CSV file with one column")
             ->check(cli::refuse_empty)
-            ->excludes(count);
+            ->excludes(count, name);
         command.add_option("--public-url", arguments.public_url,
                            "The start of the links; by default, that of the last `serve`");
       },
       invite);
+  cli::add_command<BackupArguments>(
+      ceremony, chosen, "backup", "Copy a ceremony, also while it is served, or update such a copy",
+      [](CLI::App& command, BackupArguments& arguments) {
+        declare_folder(command, arguments.folder);
+        command.add_option("target", arguments.target, "A new folder, or an earlier backup")
+            ->required()
+            ->check(cli::refuse_empty);
+      },
+      back_up);
   cli::add_command<FinishArguments>(
       ceremony, chosen, "finish", "Apply the beacon, write the keys and contracts, and audit them",
       [](CLI::App& command, FinishArguments& arguments) {

@@ -21,6 +21,7 @@
 #include "cli/output/answer.h"
 #include "cli/output/table.h"
 #include "cli/output_files/kept_contributions.h"
+#include "files/text_encoding.h"
 
 namespace zkp::apps {
 namespace participant {
@@ -48,10 +49,10 @@ struct CeremonyPlace {
   base::Result<ceremony::OpenPublicFile> open(
       std::optional<ceremony::contributor::RemoteCeremony>& remote, const prover::Job& job) const {
     if (!ceremony::contributor::CeremonyLink::is_link(text))
-      return ceremony::files_in(ceremony::find_public_folder(text));
+      return ceremony::refusing_pointers(ceremony::files_in(ceremony::find_public_folder(text)));
     ZKP_TRY(const auto link, ceremony::contributor::CeremonyLink::parse(text));
     ZKP_TRY(remote, ceremony::contributor::RemoteCeremony::open(link.url, headers));
-    return remote->files(job);
+    return ceremony::refusing_pointers(remote->files(job));
   }
 };
 
@@ -77,7 +78,10 @@ base::Result<ceremony::Evidence::NamedReceipt> read_receipt(const std::string& a
   if (auto hash = ceremony::TurnReceipt::parse(argument); hash.ok() && !base::status_of(argument)) {
     return ceremony::Evidence::NamedReceipt{"the hash that you gave", *std::move(hash)};
   }
-  ZKP_TRY(const auto file, UserFile::open(argument, Kind::json));
+  ZKP_TRY(auto file, UserFile::open_packed(argument, Kind::json));
+  // People sign their attestations, which then look like certificates.
+  if (!file.text().starts_with("-----BEGIN PGP SIGNED MESSAGE-----"))
+    ZKP_CHECK(file.unpack_as(argument, Kind::json));
   ZKP_TRY(auto receipt, about_file(argument, ceremony::TurnReceipt::parse(file.text())));
   return ceremony::Evidence::NamedReceipt{argument, std::move(receipt)};
 }
@@ -151,7 +155,8 @@ void print_outcome(const ceremony::TurnReceipt& receipt, const std::string& path
                    bool knows_circuits) {
   for (const ceremony::Entry& entry : receipt.entries) {
     const auto* const contribution = entry.as<ceremony::Contribution>();
-    if (contribution != nullptr)
+    // What is printed serves as a receipt, so it must not vouch for a hash of the coordinator.
+    if (contribution != nullptr && std::ranges::count(receipt.recalled, contribution->hash) == 0)
       fmt::print("{}\n", hash_text(describe(*contribution) + ":",
                                    base::from_hex(contribution->hash).value()));
   }
@@ -189,11 +194,27 @@ void warn_if_late(const ceremony::contributor::CeremonyStatus& status) {
                          base::to_rfc3339(*ends))});
 }
 
+// Reads only one line, because a person may paste it. UTF-16 comes from a file, and is read whole.
+base::Result<std::string> read_link() {
+  std::string line;
+  std::getline(std::cin, line);
+  if (files::is_encoded_text(base::as_bytes(line)) && line.contains('\0')) {
+    line += '\n';
+    line.append(std::istreambuf_iterator<char>(std::cin), {});
+    if (line.size() % 2 != 0) line.pop_back();  // The file had no line break.
+  }
+  ZKP_TRY_FILE(const auto text, "standard input", files::to_utf8(base::as_bytes(line)));
+  return base::to_string(text.reveal());
+}
+
 base::Status contribute(const ContributeArguments& arguments, const cli::Environment& environment) {
   std::string text = arguments.place.text;
-  if (text == "-") std::getline(std::cin, text);
+  if (text == "-") {
+    ZKP_TRY(text, read_link());
+  }
   ZKP_TRY(const auto link, ceremony::contributor::CeremonyLink::parse(text));
-  ZKP_CHECK(ceremony::check_contributor_name(arguments.name));
+  const std::string name = ceremony::without_direction_marks(arguments.name);
+  ZKP_CHECK(ceremony::check_contributor_name(name));
   ZKP_TRY(auto remote,
           ceremony::contributor::RemoteCeremony::open(link.url, arguments.place.headers));
   if (!remote.server().https && !remote.server().is_this_machine && !arguments.allows_http) {
@@ -251,7 +272,7 @@ base::Status contribute(const ContributeArguments& arguments, const cli::Environ
     ZKP_TRY(token, read_or_make_token(token_path, environment.random));
   }
   const auto receipt = ceremony::contributor::contribute(
-      remote, status, {token, arguments.name, arguments.entropy, path, say}, job);
+      remote, status, {token, name, arguments.entropy, path, say, !arguments.receipt.empty()}, job);
   const bool is_refused = !receipt.ok() && receipt.error().code == base::ErrorCode::conflict;
   const bool can_go_on = !receipt.ok() && base::status_of(path) && !(is_first_run && is_refused);
   if (has_own_token && !can_go_on) base::remove_name(token_path);
@@ -333,7 +354,9 @@ base::Status print_status(const StatusArguments& arguments, const cli::Environme
   const std::filesystem::path path = arguments.place.text;
   if (remote) {
     const auto live = remote->call({.target = "/api/status", .stop = environment.stop});
-    if (live.ok() && live->contains("waiting")) status["waiting"] = live->at("waiting");
+    for (const char* name : {"waiting", "state"}) {
+      if (live.ok() && live->contains(name)) status[name] = live->at(name);
+    }
   } else if (base::status_of(path / ceremony::Folder::kPrivate /
                              ceremony::Folder::kSigningKeyFile)) {
     ZKP_CHECK(add_private_status(record, path / ceremony::Folder::kPrivate, status));

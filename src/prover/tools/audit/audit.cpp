@@ -48,6 +48,8 @@ base::Status audit_powers(const AuditedFile& ptau, bool has_alpha_and_beta, Audi
   audit_contributions(ptau, *record,
                       {has_alpha_and_beta, options.is_strict && report.public_powers.empty()},
                       report);
+  // A public file is known by its hash. Its last beacon alone would take minutes to compute again.
+  if (!report.public_powers.empty()) return {};
   if (options.trusts_powers || record->secret_count == 0) {  // The report has that flaw already.
     report.not_checked.push_back(
         fmt::format("Whether {} is the result of its contributions, in any section.", ptau.name));

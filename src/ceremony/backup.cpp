@@ -1,0 +1,130 @@
+#include "ceremony/backup.h"
+
+#include <fmt/format.h>
+
+#include "base/os/file_calls.h"
+#include "base/os/folder.h"
+#include "base/os/new_file.h"
+#include "ceremony/invitations.h"
+#include "ceremony/latest_key.h"
+#include "ceremony/record/limits.h"
+
+namespace zkp::ceremony {
+namespace {
+
+namespace fs = std::filesystem;
+
+// A mapping keeps a key's content after the coordinator has removed its name.
+struct FileToCopy {
+  std::string name;
+  std::optional<FileDigest> digest;
+  std::vector<base::MappedFile> copies = {};
+};
+
+struct Snapshot {
+  std::string record;
+  std::vector<FileToCopy> files = {};
+
+  void hold(std::initializer_list<fs::path> copies, const std::optional<FileDigest>& digest) {
+    FileToCopy& held = files.emplace_back(FileToCopy{copies.begin()->filename(), digest});
+    for (const fs::path& path : copies) {
+      if (auto file = base::MappedFile::open(path); file.ok())
+        held.copies.push_back(*std::move(file));
+    }
+  }
+};
+
+base::Result<Snapshot> snapshot_of(Folder& folder) {
+  ZKP_TRY(const Folder::Lock lock, folder.lock());
+  ZKP_CHECK(folder.refresh(lock));
+  const fs::path from = folder.public_path();
+  const Record& record = folder.record();
+  Snapshot snapshot;
+  ZKP_TRY(snapshot.record, base::read_file(from / kRecordFile, kMaxRecordBytes));
+  snapshot.record.resize(folder.record_bytes());
+  const bool has_circuits = record.beginning().phase == Phase::key;
+  if (has_circuits) snapshot.hold({from / kPowersFile}, record.beginning().powers);
+  for (std::size_t i = 0; i < record.circuits().size(); ++i) {
+    const FileNames names(record.beginning(), i);
+    if (has_circuits) snapshot.hold({from / names.r1cs()}, record.circuits()[i].r1cs);
+    const LatestKey key = LatestKey::of(folder, i);
+    snapshot.hold({key.published, key.spare}, key.digest);
+    if (!record.contributions_to(i).empty())
+      snapshot.hold({from / names.after(0)}, record.circuits()[i].first);
+  }
+  if (record.ending() == nullptr) return snapshot;
+  for (const auto& [name, digest] : record.ending()->as<Ending>()->files)
+    snapshot.hold({from / name}, digest);
+  snapshot.hold({from / kSummaryFile}, std::nullopt);
+  return snapshot;
+}
+
+base::Status check_target(const Folder& folder, const Snapshot& snapshot, const fs::path& target) {
+  const auto taken = [&](std::string_view text) {
+    return base::Error{base::ErrorCode::conflict,
+                       fmt::format("{} {}. Choose another folder", target.string(), text)};
+  };
+  std::error_code error;
+  if (fs::equivalent(target / Folder::kPublic, folder.public_path(), error))
+    return taken("is the ceremony itself");
+  const auto record = base::read_file(target / Folder::kPublic / kRecordFile, kMaxRecordBytes);
+  if (record.ok()) {
+    if (snapshot.record.starts_with(*record)) return {};
+    return taken("has entries that the ceremony lacks, or is another ceremony");
+  }
+  // A first backup that was interrupted has no record yet.
+  const bool is_begun = base::status_of(target / Folder::kPrivate / "lock").has_value();
+  return !fs::exists(target, error) || fs::is_empty(target, error) || is_begun
+             ? base::Status()
+             : taken("is not empty, and is no backup of this ceremony");
+}
+
+base::Status copy_private_files(const fs::path& from, const fs::path& to) {
+  ZKP_CHECK(base::write_file(to / ".gitignore", base::as_bytes("*\n")));
+  for (const char* name : {Folder::kSigningKeyFile, kInvitationsFile}) {
+    if (!base::status_of(from / name)) continue;
+    ZKP_TRY(const auto file, base::MappedFile::open(from / name));
+    ZKP_CHECK(base::write_file(to / name, file.bytes(), base::kPrivateFileMode));
+  }
+  return {};
+}
+
+base::Status copy_file(const FileToCopy& file, const fs::path& to, const prover::Job& job) {
+  if (file.digest) {
+    ZKP_TRY(const bool is_there, has_digest(to / file.name, *file.digest, job));
+    if (is_there) return {};
+  }
+  base::Status copied = base::Error{base::ErrorCode::data_loss, file.name + " is missing"};
+  for (const base::MappedFile& copy : file.copies) {
+    copied = copy_checked(copy.bytes(), file.digest, to / file.name, job);
+    if (copied.ok() || copied.error().code != base::ErrorCode::data_loss) break;
+  }
+  return copied;
+}
+
+void remove_earlier_keys(const Record& record, const fs::path& folder) {
+  for (std::size_t i = 0; i < record.circuits().size(); ++i) {
+    const FileNames names(record.beginning(), i);
+    for (std::size_t count = 1; count < record.contributions_to(i).size(); ++count)
+      base::remove_name(folder / names.after(count));
+  }
+}
+
+}  // namespace
+
+base::Status back_up(Folder& folder, const fs::path& target, const prover::Job& job) {
+  ZKP_TRY(const Snapshot snapshot, snapshot_of(folder));
+  ZKP_CHECK(check_target(folder, snapshot, target));
+  ZKP_TRY(const auto lock, base::FolderLock::take(target / Folder::kPrivate));
+  ZKP_CHECK(copy_private_files(folder.private_path(), target / Folder::kPrivate));
+  const fs::path to = target / Folder::kPublic;
+  std::error_code error;
+  fs::create_directory(to, error);
+  if (error) return base::file_error(to, "make the folder", error.value());
+  for (const FileToCopy& file : snapshot.files) ZKP_CHECK(copy_file(file, to, job));
+  ZKP_CHECK(base::write_file(to / kRecordFile, base::as_bytes(snapshot.record)));
+  remove_earlier_keys(folder.record(), to);
+  return base::sync_folder(target);
+}
+
+}  // namespace zkp::ceremony
