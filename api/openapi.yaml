@@ -1935,7 +1935,7 @@ components:
             Only with the timing uniform. If true, the time of the witness can still depend on the inputs
         witness_time_warning:
           type: string
-          description: Says why witness_time_varies is true, and names the template. Only tasks that come with their history have it
+          description: Why witness_time_varies is true, with the template. Only a task with its history has it
     Timing:
       description: >-
         How much the time of a proof may reveal about private inputs. uniform: the work is the same for all inputs,

@@ -24,7 +24,10 @@ jobs:
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
         with: {name: packages, path: build/packages, retention-days: 7}
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f  # v7.0.0
-        with: {name: wasm, path: "build/wasm/zkp*.*\nbuild/wasm/contribute-*.wasm\nbuild/wasm/judge.wasm", retention-days: 7}
+        with:
+          name: wasm
+          path: "build/wasm/zkp*.*\nbuild/wasm/contribute-*.wasm\nbuild/wasm/judge.wasm"
+          retention-days: 7
       - uses: ./.github/actions/finish
         if: always()
         with:

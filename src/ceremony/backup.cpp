@@ -5,6 +5,7 @@
 #include "base/os/file_calls.h"
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
+#include "base/os/secret_file.h"
 #include "ceremony/invitations.h"
 #include "ceremony/latest_key.h"
 #include "ceremony/record/limits.h"
@@ -14,11 +15,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// A mapping keeps a key's content after the coordinator has removed its name.
+// An open file keeps its content after the coordinator has removed its name.
 struct FileToCopy {
   std::string name;
   std::optional<FileDigest> digest;
-  std::vector<base::MappedFile> copies = {};
+  std::vector<base::File> copies = {};
 };
 
 struct Snapshot {
@@ -28,8 +29,7 @@ struct Snapshot {
   void hold(std::initializer_list<fs::path> copies, const std::optional<FileDigest>& digest) {
     FileToCopy& held = files.emplace_back(FileToCopy{copies.begin()->filename(), digest});
     for (const fs::path& path : copies) {
-      if (auto file = base::MappedFile::open(path); file.ok())
-        held.copies.push_back(*std::move(file));
+      if (auto file = base::File::open(path); file.ok()) held.copies.push_back(*std::move(file));
     }
   }
 };
@@ -73,7 +73,13 @@ base::Status check_target(const Folder& folder, const Snapshot& snapshot, const 
     return taken("has entries that the ceremony lacks, or is another ceremony");
   }
   // A first backup that was interrupted has no record yet.
-  const bool is_begun = base::status_of(target / Folder::kPrivate / "lock").has_value();
+  const auto own_key = base::read_secret_file(folder.private_path() / Folder::kSigningKeyFile);
+  const fs::path key_path = target / Folder::kPrivate / Folder::kSigningKeyFile;
+  const auto key = base::read_secret_file(key_path);
+  const bool is_begun =
+      base::status_of(key_path)
+          ? key.ok() && own_key.ok() && std::ranges::equal(key->reveal(), own_key->reveal())
+          : base::status_of(target / Folder::kPrivate / "lock").has_value();
   return !fs::exists(target, error) || fs::is_empty(target, error) || is_begun
              ? base::Status()
              : taken("is not empty, and is no backup of this ceremony");
@@ -95,8 +101,8 @@ base::Status copy_file(const FileToCopy& file, const fs::path& to, const prover:
     if (is_there) return {};
   }
   base::Status copied = base::Error{base::ErrorCode::data_loss, file.name + " is missing"};
-  for (const base::MappedFile& copy : file.copies) {
-    copied = copy_checked(copy.bytes(), file.digest, to / file.name, job);
+  for (const base::File& copy : file.copies) {
+    copied = copy_checked(copy, file.digest, to / file.name, job);
     if (copied.ok() || copied.error().code != base::ErrorCode::data_loss) break;
   }
   return copied;

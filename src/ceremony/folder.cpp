@@ -7,26 +7,19 @@
 
 #include "base/crypto/sha256.h"
 #include "base/hex.h"
-#include "base/log/log.h"
 #include "base/os/file_calls.h"
-#include "base/os/folder.h"
 #include "base/os/secret_file.h"
 #include "ceremony/invitations.h"
 #include "ceremony/record/limits.h"
+#include "ceremony/spare_record.h"
 
 namespace zkp::ceremony {
-namespace {
-
-bool is_unbroken(std::string_view text) {
-  auto entries = parse_entry_lines(text);
-  return entries.ok() && !entries->empty() && !Record().extend(*std::move(entries));
-}
-
-}  // namespace
 
 base::Result<Folder> Folder::open(const std::filesystem::path& path) {
   const std::filesystem::path key_path = path / kPrivate / kSigningKeyFile;
-  for (const std::filesystem::path& file : {path / kPublic / kRecordFile, key_path}) {
+  const std::filesystem::path spare = path / kPrivate / kSpare / kRecordFile;
+  for (const std::filesystem::path& file :
+       {base::status_of(spare) ? spare : path / kPublic / kRecordFile, key_path}) {
     if (base::status_of(file) || errno != ENOENT) continue;
     return base::Error{
         base::ErrorCode::not_found,
@@ -70,22 +63,8 @@ base::Result<Folder::Lock> Folder::lock(base::Duration patience) const {
   return Lock(std::move(file));
 }
 
-// A record that is sound in itself wins, because the organiser may have restored it from a backup.
 void Folder::mend_record(const Lock& /*lock*/) const {
-  const std::filesystem::path path = public_path() / kRecordFile, copy = spare_path() / kRecordFile;
-  const auto read = base::read_file(path, kMaxRecordBytes);
-  const auto read_spare = base::read_file(copy, kMaxRecordBytes);
-  const std::string spare = read_spare.ok() ? *read_spare : "";
-  if (!read.ok() || *read == spare) return;
-  const std::string_view lines = without_torn_line(*read);
-  const bool has_lost_line = lines.size() < spare.size() && spare.size() <= read->size();
-  if (!has_lost_line && is_unbroken(lines)) {
-    if (base::make_folder(spare_path()).ok()) (void)base::write_file(copy, base::as_bytes(lines));
-    return;
-  }
-  const std::string mended = spare + read->substr(std::min(spare.size(), read->size()));
-  if (is_unbroken(without_torn_line(mended)) && base::write_file(path, base::as_bytes(mended)).ok())
-    base::log_error("{} is damaged, and is restored from {}", path.string(), copy.string());
+  mend_record_in({public_path(), spare_path()});
 }
 
 base::Status Folder::refresh(const Lock& /*lock*/) {

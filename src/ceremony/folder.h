@@ -19,6 +19,7 @@ class Folder {
  public:
   static constexpr const char* kPublic = "public";
   static constexpr const char* kPrivate = "private";
+  static constexpr const char* kSpare = "spare";
   static constexpr const char* kSigningKeyFile = "signing-key";
 
   class Lock {
@@ -32,7 +33,7 @@ class Folder {
 
   [[nodiscard]] std::filesystem::path public_path() const { return path_ / kPublic; }
   [[nodiscard]] std::filesystem::path private_path() const { return path_ / kPrivate; }
-  [[nodiscard]] std::filesystem::path spare_path() const { return private_path() / "spare"; }
+  [[nodiscard]] std::filesystem::path spare_path() const { return private_path() / kSpare; }
   [[nodiscard]] const Record& record() const { return record_; }
 
   // Returns the size of the record's file, as far as it has been read and is on disk.
@@ -40,8 +41,7 @@ class Folder {
 
   // Fails with unavailable if another command keeps the lock for longer than `patience`.
   [[nodiscard]] base::Result<Lock> lock(base::Duration patience = std::chrono::seconds(10)) const;
-  // Makes the record's file and its spare copy equal again if one of them is damaged, and logs that.
-  // refresh() reports the damage that remains.
+  // Calls mend_record_in(). refresh() reports the damage that remains.
   void mend_record(const Lock& lock) const;
   // Reads the entries that were written since the last call.
   base::Status refresh(const Lock& lock);

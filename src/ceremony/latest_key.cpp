@@ -2,12 +2,35 @@
 
 #include <fmt/format.h>
 
+#include "base/crypto/sha256.h"
+#include "base/hex.h"
 #include "base/log/log.h"
 #include "base/os/file_calls.h"
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
 
 namespace zkp::ceremony {
+namespace {
+
+// Works like digest_of(). A bad sector would kill a process that maps it, and here means data_loss.
+base::Result<FileDigest> read_digest(const base::File& file, const prover::Job& job,
+                                     const base::Append& copy) {
+  constexpr std::size_t kPieceBytes = 1 << 20;
+  base::Bytes buffer(kPieceBytes);
+  base::Sha256Stream hash;
+  for (std::uint64_t offset = 0;;) {
+    if (job.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "interrupted"};
+    const auto size = file.read(offset, buffer);
+    if (!size.ok()) return base::Error{base::ErrorCode::data_loss, size.error().message};
+    if (*size == 0) return FileDigest{base::to_hex(hash.finish()), offset};
+    const base::ByteView piece = base::ByteView(buffer).first(*size);
+    hash.update(piece);
+    if (copy) ZKP_CHECK(copy(piece));
+    offset += *size;
+  }
+}
+
+}  // namespace
 
 LatestKey LatestKey::of(const Folder& folder, std::size_t circuit, std::size_t further) {
   const Record& record = folder.record();
@@ -43,9 +66,9 @@ base::Status LatestKey::mend(const prover::Job& job) const {
                               &bad = is_published ? spare : published;
   if (!is_published || base::status_of(spare))
     base::log_error("{} is damaged, and is restored from {}", bad.string(), good.string());
-  ZKP_TRY(const auto file, base::MappedFile::open(good));
+  ZKP_TRY(const auto file, base::File::open(good));
   base::Status copied = base::make_folder(bad.parent_path());
-  if (copied.ok()) copied = copy_checked(file.bytes(), digest, bad, job);
+  if (copied.ok()) copied = copy_checked(file, digest, bad, job);
   if (copied.ok() || !is_published) return copied;
   base::log_warning("The latest key has no spare copy: {}", copied.error().message);
   return {};
@@ -61,19 +84,20 @@ base::Result<FileDigest> LatestKey::write_spare(base::ByteView mapped,
   return written;
 }
 
-base::Result<bool> has_digest(const std::filesystem::path& file, const FileDigest& digest,
+base::Result<bool> has_digest(const std::filesystem::path& path, const FileDigest& digest,
                               const prover::Job& job) {
-  const auto mapped = base::MappedFile::open(file);
-  if (!mapped.ok() || mapped->bytes().size() != digest.size_bytes) return false;
-  ZKP_TRY(const FileDigest found, digest_of(mapped->bytes(), job));
-  return found == digest;
+  const auto file = base::File::open(path);
+  if (!file.ok() || file->size_bytes() != digest.size_bytes) return false;
+  const auto found = read_digest(*file, job, {});
+  if (!found.ok() && found.error().code == base::ErrorCode::cancelled) return found.error();
+  return found.ok() && *found == digest;
 }
 
-base::Status copy_checked(base::ByteView mapped, const std::optional<FileDigest>& digest,
+base::Status copy_checked(const base::File& from, const std::optional<FileDigest>& digest,
                           const std::filesystem::path& to, const prover::Job& job) {
   ZKP_TRY(auto file, base::NewFile::create_unlisted(to, base::kPublicFileMode));
   ZKP_TRY(const FileDigest found,
-          digest_of(mapped, job, [&](base::ByteView piece) { return file.append(piece); }));
+          read_digest(from, job, [&](base::ByteView piece) { return file.append(piece); }));
   if (!digest || found == *digest) return file.save();
   return base::Error{base::ErrorCode::data_loss,
                      fmt::format("{} is damaged: the record gives it the SHA-256 {}",

@@ -25,12 +25,12 @@ struct LatestKey {
   std::vector<std::filesystem::path> obsolete;
 };
 
-// Returns whether the file exists and has this digest. Fails only with cancelled.
-base::Result<bool> has_digest(const std::filesystem::path& file, const FileDigest& digest,
+// Returns whether the file can be read and has this digest. Fails only with cancelled.
+base::Result<bool> has_digest(const std::filesystem::path& path, const FileDigest& digest,
                               const prover::Job& job);
-// Writes a durable copy of a mapped file. Fails with data_loss, and writes nothing, if the file has
-// another digest than a given one.
-base::Status copy_checked(base::ByteView mapped, const std::optional<FileDigest>& digest,
+// Writes a durable copy of a file. Fails with data_loss, and writes nothing, if the file cannot be
+// read, or has another digest than a given one.
+base::Status copy_checked(const base::File& from, const std::optional<FileDigest>& digest,
                           const std::filesystem::path& to, const prover::Job& job);
 
 }  // namespace zkp::ceremony

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "base/hex.h"
+#include "base/os/new_file.h"
 #include "ceremony/invitations.h"
-#include "ceremony/latest_key.h"
 #include "ceremony/record/limits.h"
 
 namespace zkp::ceremony {
@@ -68,10 +68,12 @@ base::Result<std::vector<Contribution>> take_over(
     is_taken[circuit] = true;
     ZKP_TRY(auto own, contributions_in(key, beginning.circuits[circuit], turns));
     if (own.empty()) return {};
-    ZKP_TRY(own.back().file, digest_of(key, job));
+    ZKP_TRY(auto file,
+            base::NewFile::create(public_folder / FileNames(beginning, circuit).after(own.size())));
+    ZKP_TRY(own.back().file,
+            digest_of(key, job, [&](base::ByteView piece) { return file.append(piece); }));
     std::ranges::copy(own, std::back_inserter(all));
-    return copy_checked(key, own.back().file,
-                        public_folder / FileNames(beginning, circuit).after(own.size()), job);
+    return file.save();
   };
   for (const prover::tools::audit::AuditedFile& key : keys) {
     if (const base::Status taken = take(key.bytes); !taken.ok()) return key.add_name(taken.error());

@@ -60,6 +60,7 @@ test("with both copies damaged, nobody gets a receipt until the key is back", as
   await ceremony.run(["kill", "-CONT", ceremony.pid]);
   assert.equal((await visitor.send(readFileSync(ceremony.path("new.zkey")))).status, 503);
   assert.equal((await visitor.request("GET", "vote_0001.zkey")).status, 503);
+  assert.match((await visitor.ask()).detail, /is damaged/);
   assert.match(await ceremony.ok("ceremony", "status", ceremony.url), /damaged/);
   await ceremony.kill("SIGTERM");
   for (const command of [["serve"], ["finish", "--beacon", BEACON]])
@@ -100,9 +101,45 @@ test("a plain copy works although a contribution has come between the record and
   const record = readFileSync(ceremony.published("record.jsonl"));
   await ceremony.contribute("Carol");
   await ceremony.kill();
-  writeFileSync(ceremony.published("record.jsonl"), record);
+  for (const path of [ceremony.published("record.jsonl"), spare(ceremony, "record.jsonl")]) writeFileSync(path, record);
   await ceremony.serve();
   await assertSafe(ceremony, receipt, await ceremony.contribute("Dan"));
+});
+
+test("a record that has lost its end, or is gone, comes back from its spare", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  const receipt = await ceremony.contribute("Alice");
+  await ceremony.kill();
+  const path = ceremony.published("record.jsonl");
+  const whole = readFileSync(path, "utf8");
+  for (const damage of [
+    () => writeFileSync(path, whole.slice(0, -10)),
+    () => writeFileSync(path, whole.replace(/.*\n$/, "")),
+    () => rmSync(path),
+  ]) {
+    damage();
+    await ceremony.invite();
+    assert.equal(readFileSync(path, "utf8"), whole);
+  }
+  await assertSafe(ceremony, receipt);
+});
+
+test("in an open ceremony, zkp goes on after a restore that has kept one of its two contributions", async (t) => {
+  const ceremony = await Ceremony.of(t, ["vote", "tally"], "--open");
+  const [first, second] = [new Visitor(ceremony.url), new Visitor(ceremony.url)];
+  for (const visitor of [first, second]) await visitor.turn();
+  await first.request("DELETE", "api/turn");
+  const command = ["ceremony", "contribute", ceremony.url, "--receipt", "own.json"];
+  const running = ceremony.ok(...command);
+  await eventually(() => ceremony.entries().length === 3);
+  await ceremony.ok("ceremony", "backup", ceremony.folder, "backup");
+  await second.request("DELETE", "api/turn");
+  await running;
+  await ceremony.kill();
+  ceremony.restore(ceremony.path("backup"));
+  await ceremony.serve("--open");
+  await ceremony.ok(...command);
+  await assertSafe(ceremony, "own.json");
 });
 
 test("a ceremony of snarkjs is taken over, and goes on through bellman's format", async (t) => {

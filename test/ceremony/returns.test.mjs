@@ -165,6 +165,16 @@ test("an open ceremony knows a browser again, which learns of a restore and of t
   assert.equal((await viewOf(page)).name, undefined);
 });
 
+test("a page that was left open goes on from where another program has stopped", async (t) => {
+  const ceremony = await Ceremony.of(t, CIRCUITS);
+  const [link] = await ceremony.invite();
+  const page = await openTab(await startBrowser(t), link);
+  await page.waitForSelector("#name", { visible: true });
+  await ceremony.contribute("Kim", link);
+  await follow(ceremony, page, { name: "", button: "#contribute" });
+  assert.equal(JSON.parse(await savedFile(page, "#save")).recalled.length, 2);
+});
+
 test("a user of snarkjs keeps the turn while offline, and is given the new key after losing it", async (t) => {
   const ceremony = await Ceremony.of(t, ["vote"], "--silence-s", "1", "--turn-s", "6");
   let isOffline = false;

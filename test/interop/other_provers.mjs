@@ -86,8 +86,8 @@ async function checkProofs(curve) {
     zkpRefuses(/invalid proof/, "groth16", "verify", "--for=stellar,counts,negate-a", ...parts);
     const pieces = JSON.parse(zkpOk("export", "--for=zkverify", ...sets[0], "--allow-insecure-setup"));
     const [{ alpha, beta, gamma, delta, ic }, { a, b, c }] = [pieces.verification_key, pieces.proof];
-    const key = saved("zkverify_key.json", { curve, alpha_g1: alpha, beta_g2: beta, gamma_g2: gamma, delta_g2: delta, gamma_abc_g1: ic });
-    zkpOk("groth16", "verify", key, sets[0][1], saved("zkverify_proof.json", { curve, proof: { a, b, c } }));
+    const named = saved("zkverify_key.json", { curve, alpha_g1: alpha, beta_g2: beta, gamma_g2: gamma, delta_g2: delta, gamma_abc_g1: ic });
+    zkpOk("groth16", "verify", named, sets[0][1], saved("zkverify_proof.json", { curve, proof: { a, b, c } }));
     const both = saved("both.json", `{"proof": ${readFileSync(sets[4][2])}, "publicSignals": ["178"]}`);
     zkpOk("groth16", "verify", sets[4][0], both, both);
   });

@@ -45,6 +45,9 @@ async function contribute({ status, token, receipt }, starting) {
     const workers = await starting?.catch((error) => {
       throw new Error(`this browser cannot run the WebAssembly (${messageOf(error)}). Try another one, or use snarkjs`);
     });
+    // Another browser may have gone on since this page was loaded.
+    receipt.take(await look(token), true);
+    setText("loading", "");
     const name = input("name").value.replace(INVISIBLE, "").trim();
     const { beginning } = status;
     const contribution = new Contribution({ token, name, typed, beginning, workers, receipt, onChange: () => display.update() });
@@ -117,6 +120,11 @@ function showForm(visit, known) {
   ]);
   if (!has_webassembly) setText("problem", "This coordinator was built without WebAssembly. Use snarkjs or zkp.");
   input("contribute").hidden = input("contribute").disabled = !has_webassembly;
+  if (known?.turn?.by_hand) {
+    Object.assign(byId("by-hand"), { className: "primary", textContent: "Go on with snarkjs" });
+    Object.assign(byId("contribute"), { className: "", textContent: "Contribute in this page instead" });
+    byId("contribute").before(byId("by-hand"));
+  }
 
   // The module loads while the user types. If that fails, a click tries once more.
   let starting = has_webassembly ? Workers.start(beginning) : undefined;

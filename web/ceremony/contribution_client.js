@@ -4,7 +4,7 @@ import { digitsOf } from "./contribution_workers.js";
 /** @import { Entry } from "./record.js" */
 /**
  * @typedef {{circuit: string, position: number, file: string, head_bytes: number, received_bytes: number, left_s: number,
- *   refusals: number}} Turn
+ *   refusals: number, by_hand: boolean}} Turn
  */
 /**
  * @typedef {{state: "waiting" | "turn" | "checking" | "done" | "closed", revision: string, contributor: string, name?: string,

@@ -21,7 +21,9 @@ function linesOf(verdict) {
   const notes = not_checked.map((part) => line("busy", sentence(`not checked: ${part}`)));
   if (faults.length > 0) {
     const blamesCeremony = faults.some(({ kind }) => kind !== "other_ceremony");
-    const advice = blamesCeremony ? [line("bad", "Do not trust this ceremony's keys until the organiser has explained that.")] : [];
+    const advice = blamesCeremony
+      ? [line("bad", "If your receipt is right, do not trust this ceremony's keys until the organiser has explained that.")]
+      : [];
     return [...faults.map(({ text }) => line("bad", sentence(text))), ...advice, ...notes];
   }
   if (!verdict.is_of_contributor)

@@ -103,9 +103,10 @@ function showState(beginning, status) {
   const endings = entriesOf("ending");
   const ending = endings.pop();
   const isOpen = status?.state === "open";
+  const unfinished = status?.state === "damaged" ? "Paused, until the organiser has restored a damaged key" : "Not finished";
   const finished = endings.length > 0 ? `Finished ${endings.length + 1} times. Use only the last results` : "Finished";
   showFacts("facts", [
-    ["State", ending ? finished : isOpen ? `Open, with ${counted(status.waiting, "contributor")} in the queue` : "Not finished"],
+    ["State", ending ? finished : isOpen ? `Open, with ${counted(status.waiting, "contributor")} in the queue` : unfinished],
     ["Kind", `${beginning.phase === 2 ? "Groth16 keys (phase 2)" : "Powers of tau (phase 1)"}, on the curve ${beginning.curve}`],
     ...beaconFacts(entriesOf("announcement").at(-1)),
     ["Value of the beacon", ending ? hashElement(ending.beacon) : ""],

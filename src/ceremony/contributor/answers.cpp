@@ -57,6 +57,7 @@ base::Result<TurnAnswer> TurnAnswer::from_json(const nlohmann::json& answer,
                   .revision = text_of(answer, "revision"),
                   .problem = text_of(answer, "problem"),
                   .name = text_of(answer, "name"),
+                  .contributor = text_of(answer, "contributor"),
                   .ahead = number_of(answer, "ahead"),
                   .wait = std::chrono::seconds(number_of(answer, "wait_s", kMaxSeconds)),
                   .silence = std::chrono::seconds(

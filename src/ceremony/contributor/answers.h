@@ -26,7 +26,7 @@ struct TurnAnswer {
     std::uint64_t head_bytes, received_bytes;
   };
 
-  std::string state, revision, problem, name;
+  std::string state, revision, problem, name, contributor;
   std::size_t ahead = 0;
   std::chrono::seconds wait = {}, silence = {};
   std::optional<Turn> turn = {};  // It is set in the state "turn".

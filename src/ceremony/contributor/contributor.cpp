@@ -143,13 +143,13 @@ class Participation {
     // An entry that could stand in the place of one that we have sent is never taken for the user's.
     const bool may_recall = is_first && receipt_.sent.empty() && answer.state != "closed";
     for (const Entry& entry : answer.entries) ZKP_CHECK(take_entry(entry, may_recall));
-    if (is_first && answer.state != "done" && answer.name != cli::printable(options_.name))
-      options_.say(fmt::format("This invitation has the name \"{}\" already.", answer.name));
     if (answer.state == "done") return true;
     if (answer.state == "closed") {
       return base::Error{base::ErrorCode::failed_precondition,
                          "the ceremony accepts no more contributions"};
     }
+    if (is_first && answer.name != cli::printable(options_.name))
+      options_.say(fmt::format("This invitation has the name \"{}\" already.", answer.name));
     if (std::exchange(problem_, answer.problem) != answer.problem && !answer.problem.empty()) {
       options_.say("The coordinator says: " + answer.problem);
     }
@@ -167,13 +167,19 @@ class Participation {
   base::Result<nlohmann::json> take_turn(const TurnAnswer& answer) {
     ahead_ = SIZE_MAX;
     const Track& circuit = context_.beginning.circuits[answer.turn->circuit];
+    // With a new invitation, as after a restore, somebody may contribute to a circuit again.
+    const auto is_repeated = [&](const Entry& entry) {
+      const Contribution* const own = entry.as<Contribution>();
+      return own != nullptr && own->circuit == circuit.name &&
+             (own->contributor == answer.contributor || accepted_.contains(own->hash));
+    };
     if (has_circuit(receipt_, circuit))
       ZKP_CHECK(set_aside_dropped(receipt_, context_.remote, options_, context_.job));
-    if (has_circuit(receipt_, circuit)) {
-      return base::Error{base::ErrorCode::failed_precondition,
-                         fmt::format("the coordinator asks for a contribution to {}, but {} has "
-                                     "one. With a new invitation, choose another --receipt",
-                                     circuit.name, options_.receipt.string())};
+    if (std::ranges::any_of(receipt_.entries, is_repeated)) {
+      return base::Error{
+          base::ErrorCode::failed_precondition,
+          fmt::format("the coordinator asks for a contribution to {}, but {} has one", circuit.name,
+                      options_.receipt.string())};
     }
     const std::jthread heartbeat([&](const std::stop_token& stop) {
       while (sleep_unless_stopped(base::Duration(answer.silence) / 4, stop)) {
@@ -216,6 +222,7 @@ class Participation {
     receipt_.add(entry);
     if (contribution != nullptr) {
       std::erase(receipt_.sent, contribution->hash);
+      accepted_.insert(contribution->hash);
       options_.say("Accepted: " + describe(*contribution));
     }
     return save_receipt();
@@ -263,7 +270,8 @@ class Participation {
   std::optional<TurnWork> work_;
   std::string revision_, problem_, last_said_;
   std::size_t ahead_ = SIZE_MAX;
-  std::set<std::string> foreign_;  // Somebody else has made these with our invitation.
+  std::set<std::string> accepted_;  // The hashes of the contributions of this run.
+  std::set<std::string> foreign_;   // Somebody else has made these with our invitation.
 };
 
 }  // namespace

@@ -42,12 +42,20 @@ std::string take_number(std::string_view& text) {
   return number;
 }
 
-// snarkjs prints these hashes too while it contributes to powers of tau.
+// snarkjs prints the first titles while it contributes to powers of tau. People name an algorithm
+// for the digest of a file.
 bool follows_other_title(std::string_view before) {
   static constexpr auto kTitles = std::to_array<std::string_view>(
       {"previous response hash", "challenge hash", "next challenge"});
+  static constexpr auto kAlgorithms = std::to_array<std::string_view>(
+      {"blake2", "b2sum", "sha256", "sha-256", "sha512", "sha-512", "sha3", "checksum"});
+  constexpr std::size_t kMaxTitleLetters = 100;
   before = before.substr(0, before.find_last_not_of(": \t\r\n") + 1);
-  return std::ranges::any_of(kTitles, [&](auto title) { return before.ends_with(title); });
+  before.remove_prefix(before.size() - std::min(before.size(), kMaxTitleLetters));
+  const std::string_view line = before.substr(before.find_last_of("\r\n") + 1);
+  return std::ranges::any_of(kTitles, [&](auto title) { return line.ends_with(title); }) ||
+         (!line.contains("contribution") &&
+          std::ranges::any_of(kAlgorithms, [&](auto name) { return line.contains(name); }));
 }
 
 // b2sum writes two spaces, or a space and a star, and then the name of the file.

@@ -149,7 +149,8 @@ TEST(Receipt, TheHashesOfOtherThingsAreNamedAndAccuseNobody) {
   const std::string own = digits_of(1, 128), other = digits_of(9, 128);
   for (const std::string& text :
        {"Claimed Previous Response Hash: \n\t\t" + other + "\nContribution Response Hash: " + own,
-        own + "\nNext Challenge Hash:\n" + other,
+        own + "\nNext Challenge Hash:\n" + other, own + "\nBLAKE2b (response) = " + other,
+        own + "\nSHA-512 of vote_0003.zkey:\n" + other,
         own + "  response\n" + other + " *pot_0001.ptau"}) {
     SCOPED_TRACE(text);
     const ReceiptVerdict check = judge(TurnReceipt::parse(text).value(), record);

@@ -45,7 +45,9 @@ class Judge {
 
   void judge_hash(const std::string& hash) {
     if (!find(hash) && !is_of_circuit(hash))
-      fail("dropped_contribution", fmt::format("the record has no contribution {:.16}...", hash));
+      fail("dropped_contribution", fmt::format("the record has no contribution {:.16}... If that "
+                                               "is the hash of something else, leave it out",
+                                               hash));
   }
 
   // Such a number may be the hash of a contribution all the same, as that of a response's file is.

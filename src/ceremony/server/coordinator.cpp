@@ -12,6 +12,11 @@
 namespace zkp::ceremony::server {
 namespace {
 
+base::Error lost_key() {
+  return {base::ErrorCode::unavailable,
+          "a key of the coordinator is damaged, and waits for the organiser"};
+}
+
 // People choose the wrong file in a dialog.
 base::Status check_kind(base::ByteView upload, Phase phase) {
   const files::Kind found = files::kind_of(upload),
@@ -168,8 +173,7 @@ base::Status CeremonyCoordinator::check_before_sending(const std::filesystem::pa
         latest_key(circuit).published != file)
       continue;
     if (keeper_.check(circuit, KeyKeeper::When::if_changed).ok()) break;
-    return base::Error{base::ErrorCode::unavailable,
-                       "the coordinator's latest key is damaged, and waits for the organiser"};
+    return lost_key();
   }
   return {};
 }
@@ -184,10 +188,15 @@ void CeremonyCoordinator::check_record() {
 }
 
 std::string CeremonyCoordinator::judge(std::string_view receipt) {
-  return step([&](Now now) {
+  const std::lock_guard lock(judge_mutex_);
+  const auto new_entries = [&](Now now) {
     follow_other_commands(now);
-    return verdict_json(receipt, folder_.record());
-  });
+    const auto& entries = folder_.record().entries();
+    return std::vector(entries.begin() + std::ssize(judged_record_.entries()), entries.end());
+  };
+  const std::optional<Fault> fault = judged_record_.extend(step(new_entries));
+  ZKP_ASSERT(!fault);
+  return verdict_json(receipt, judged_record_);
 }
 
 nlohmann::ordered_json CeremonyCoordinator::status() {
@@ -211,6 +220,7 @@ base::Result<View> CeremonyCoordinator::visit(const Participant& caller,
                                               const VisitRequest& request,
                                               std::function<void()> wake) {
   return step([&](Now now) -> base::Result<View> {
+    if (keeper_.has_lost_a_key()) return lost_key();  // Nobody is present, so nobody loses a turn.
     if (!request.after) follow_other_commands(now);
     ZKP_CHECK(scheduler_.visit(caller, request, now));
     carry_out_effects();  // The view has this news already, so it must not wake the new request.

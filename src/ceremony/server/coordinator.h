@@ -90,6 +90,9 @@ class CeremonyCoordinator {
   std::vector<std::shared_ptr<TurnUpload>> uploads_;  // What is arriving for each circuit.
   std::unordered_map<std::string, std::function<void()>> waiting_;
   std::string logged_failure_, saved_queue_;
+  // Anybody may ask for a verdict, so that has its own copy of the record, and delays no turn.
+  std::mutex judge_mutex_;
+  Record judged_record_;
 };
 
 }  // namespace zkp::ceremony::server

@@ -63,7 +63,8 @@ Answer View::json(const std::optional<std::string>& after) const {
                       {"head_bytes", turn->head_bytes},
                       {"received_bytes", turn->received_bytes},
                       {"left_s", whole_seconds(turn->time_left)},
-                      {"refusals", turn->refusals}};
+                      {"refusals", turn->refusals},
+                      {"by_hand", turn->is_by_hand}};
   }
   if (after == revision()) return answer;
   Answer& list = answer["entries"] = Answer::array();

@@ -41,6 +41,7 @@ struct View {
     std::uint64_t head_bytes, received_bytes;
     base::Duration time_left;
     unsigned refusals;
+    bool is_by_hand;
   };
 
   // Returns a text that changes with everything but the place, the times and the bytes received.

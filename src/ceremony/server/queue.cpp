@@ -32,6 +32,7 @@ base::Status Queue::visit(Visit visit, Time now) {
   if (person.turn && person.session != visit.session && !person.turn->is_checking) {
     person.turn->number = ++turn_count_;
   }
+  if (person.turn && person.works_by_hand) person.turn->was_by_hand = true;
   person.name = std::move(visit.name);
   person.session = std::move(visit.session);
   person.works_by_hand = visit.works_by_hand;
@@ -139,7 +140,8 @@ bool Queue::is_present(const Person& person, Time now) const {
 
 Queue::Time Queue::deadline_of(const Person& person) const {
   const TimeLimits& limits = options_.circuits[person.turn.value().circuit];
-  return person.turn->began + (person.works_by_hand ? limits.by_hand : limits.by_program);
+  return person.turn->began +
+         (person.works_by_hand || person.turn->was_by_hand ? limits.by_hand : limits.by_program);
 }
 
 bool Queue::can_be_taken(std::size_t circuit, Time now) const {

@@ -52,6 +52,7 @@ class Queue {
     bool is_known = false;     // Its contributor has heard of it.
     bool is_checking = false;  // The coordinator has the upload, so the turn cannot end.
     unsigned refusals = 0;
+    bool was_by_hand = false;  // It keeps the longer time, even if a program takes over.
   };
   struct Person {
     std::string id, name = {};

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "base/os/file_calls.h"
 #include "io/http/problem.h"
 
 namespace zkp::ceremony::server {
@@ -37,11 +38,16 @@ std::size_t read_some(const Content& content, std::uint64_t offset, std::span<st
 
 http::Awaitable<void> send(const Content& content, ByteRange range, http::BlockingPool& disk,
                            http::StreamWriter& out) {
+  const auto first = base::status_of(content.file);
+  const auto is_replaced = [&] {
+    const auto now = base::status_of(content.file);
+    return !first || !now || !now->is_same_file(*first);
+  };
   base::Bytes buffer(std::min(range.size, kDownloadPieceBytes));
   while (range.size > 0) {
     const auto room = std::span(buffer).first(std::min(buffer.size(), range.size));
-    const std::size_t size =
-        co_await disk.run([&] { return read_some(content, range.offset, room); });
+    const std::size_t size = co_await disk.run(
+        [&] { return is_replaced() ? 0 : read_some(content, range.offset, room); });
     if (size == 0 || !co_await out.write(base::as_text(room.first(size)))) co_return;
     range = {range.offset + size, range.size - size};
   }

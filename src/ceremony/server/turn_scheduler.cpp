@@ -168,7 +168,9 @@ View TurnScheduler::view_of(const Participant& caller, Now now) const {
   } else if (!record_.is_open(settled(now))) {
     view.state = View::State::closed;
   } else if (!record_.is_open(now.wall)) {
-    view.problem = "the coordinator's clock has jumped past the announced end, and may be wrong";
+    view.problem =
+        "by the coordinator's clock, the ceremony has ended. It waits some minutes, in case that "
+        "clock is wrong";
   } else if (person != nullptr && person->is_in(caller.session)) {
     view.problem = person->problem;
     view.lost_turns = person->lost_turns;
@@ -184,7 +186,8 @@ View TurnScheduler::view_of(const Participant& caller, Now now) const {
                  .received_bytes = lane.upload ? lane.upload->received_bytes : 0,
                  .time_left = std::chrono::duration_cast<base::Duration>(
                      queue_.deadline_of(*person) - now.steady),
-                 .refusals = person->turn->refusals};
+                 .refusals = person->turn->refusals,
+                 .is_by_hand = person->works_by_hand};
   }
   return view;
 }

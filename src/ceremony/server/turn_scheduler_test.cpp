@@ -106,6 +106,8 @@ TEST_F(CeremonyTurns, ATurnByHandOutlastsSilenceAndARestartUntilItsEnd) {
   ASSERT_TRUE(scheduler_->visit(alice_, {.works_by_hand = true, .after = "none"}, at(591)).ok());
   EXPECT_EQ(states(591), std::pair(State::turn, State::waiting));
   EXPECT_EQ(scheduler_->look({alice_.id, "", ""}, at(591)).name, "Alice");
+  ASSERT_TRUE(scheduler_->visit(alice_, {.works_by_hand = false}, at(592)).ok());
+  EXPECT_EQ(states(592), std::pair(State::turn, State::waiting));
   ASSERT_TRUE(scheduler_->visit(bob_, {}, at(601)).ok());
   EXPECT_THAT(scheduler_->find_turn(alice_, {}, at(601)).error().message,
               testing::HasSubstr("your turn has ended: your turn took too long"));

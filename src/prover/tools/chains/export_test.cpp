@@ -77,6 +77,12 @@ TEST(ChainExport, NoChangedByteIsReadAsTheSameProof) {
   const base::Bytes bytes =
       base::from_hex(written->at("proof")["bytes"].get<std::string>()).value();
   ASSERT_TRUE(read_export(target, Subject::proof, bytes, "").ok());
+  auto edited = *written;
+  edited["public_signals"]["values"][0] = zeros(32);
+  EXPECT_EQ(read_export(target, Subject::public_signals, base::as_bytes(edited.dump()), "")
+                .error()
+                .reason,
+            Reason::mismatch);
   for (std::size_t at = 0; at < bytes.size(); at += 16) {
     base::Bytes changed = bytes;
     changed[at] ^= 0x80;
