@@ -9,6 +9,7 @@
 #include "ceremony/invitations.h"
 #include "ceremony/latest_key.h"
 #include "ceremony/record/limits.h"
+#include "ceremony/starting_files.h"
 
 namespace zkp::ceremony {
 namespace {
@@ -23,7 +24,7 @@ struct FileToCopy {
 };
 
 struct Snapshot {
-  std::string record;
+  std::string record = {};
   std::vector<FileToCopy> files = {};
 
   void hold(std::initializer_list<fs::path> copies, const std::optional<FileDigest>& digest) {
@@ -42,15 +43,9 @@ base::Result<Snapshot> snapshot_of(Folder& folder) {
   Snapshot snapshot;
   ZKP_TRY(snapshot.record, base::read_file(from / kRecordFile, kMaxRecordBytes));
   snapshot.record.resize(folder.record_bytes());
-  const bool has_circuits = record.beginning().phase == Phase::key;
-  if (has_circuits) snapshot.hold({from / kPowersFile}, record.beginning().powers);
   for (std::size_t i = 0; i < record.circuits().size(); ++i) {
-    const FileNames names(record.beginning(), i);
-    if (has_circuits) snapshot.hold({from / names.r1cs()}, record.circuits()[i].r1cs);
     const LatestKey key = LatestKey::of(folder, i);
     snapshot.hold({key.published, key.spare}, key.digest);
-    if (!record.contributions_to(i).empty())
-      snapshot.hold({from / names.after(0)}, record.circuits()[i].first);
   }
   if (record.ending() == nullptr) return snapshot;
   for (const auto& [name, digest] : record.ending()->as<Ending>()->files)
@@ -85,14 +80,10 @@ base::Status check_target(const Folder& folder, const Snapshot& snapshot, const 
              : taken("is not empty, and is no backup of this ceremony");
 }
 
-base::Status copy_private_files(const fs::path& from, const fs::path& to) {
-  ZKP_CHECK(base::write_file(to / ".gitignore", base::as_bytes("*\n")));
-  for (const char* name : {Folder::kSigningKeyFile, kInvitationsFile}) {
-    if (!base::status_of(from / name)) continue;
-    ZKP_TRY(const auto file, base::MappedFile::open(from / name));
-    ZKP_CHECK(base::write_file(to / name, file.bytes(), base::kPrivateFileMode));
-  }
-  return {};
+base::Status copy_private_file(const fs::path& path, const fs::path& to) {
+  if (!base::status_of(path)) return {};
+  ZKP_TRY(const auto file, base::MappedFile::open(path));
+  return base::write_file(to / path.filename(), file.bytes(), base::kPrivateFileMode);
 }
 
 base::Status copy_file(const FileToCopy& file, const fs::path& to, const prover::Job& job) {
@@ -106,6 +97,23 @@ base::Status copy_file(const FileToCopy& file, const fs::path& to, const prover:
     if (copied.ok() || copied.error().code != base::ErrorCode::data_loss) break;
   }
   return copied;
+}
+
+// These can be had again, so damage to one of them must not keep anything else from its backup.
+base::Status copy_replaceable_files(const Folder& folder, const fs::path& target,
+                                    const prover::Job& job) {
+  base::Status status;
+  for (const auto& [name, digest] : starting_files(folder.record().beginning())) {
+    const fs::path path = folder.public_path() / name;
+    Snapshot one;
+    one.hold({path}, digest);
+    const base::Status copied = copy_file(one.files[0], target / Folder::kPublic, job);
+    if (!copied.ok() && copied.error().code != base::ErrorCode::data_loss) return copied.error();
+    if (!copied.ok()) status = damaged_starting_file(path);
+  }
+  ZKP_CHECK(read_invitations(folder.private_path()));
+  ZKP_CHECK(copy_private_file(folder.private_path() / kInvitationsFile, target / Folder::kPrivate));
+  return status;
 }
 
 void remove_earlier_keys(const Record& record, const fs::path& folder) {
@@ -122,7 +130,9 @@ base::Status back_up(Folder& folder, const fs::path& target, const prover::Job& 
   ZKP_TRY(const Snapshot snapshot, snapshot_of(folder));
   ZKP_CHECK(check_target(folder, snapshot, target));
   ZKP_TRY(const auto lock, base::FolderLock::take(target / Folder::kPrivate));
-  ZKP_CHECK(copy_private_files(folder.private_path(), target / Folder::kPrivate));
+  ZKP_CHECK(base::write_file(target / Folder::kPrivate / ".gitignore", base::as_bytes("*\n")));
+  ZKP_CHECK(copy_private_file(folder.private_path() / Folder::kSigningKeyFile,
+                              target / Folder::kPrivate));
   const fs::path to = target / Folder::kPublic;
   std::error_code error;
   fs::create_directory(to, error);
@@ -130,7 +140,8 @@ base::Status back_up(Folder& folder, const fs::path& target, const prover::Job& 
   for (const FileToCopy& file : snapshot.files) ZKP_CHECK(copy_file(file, to, job));
   ZKP_CHECK(base::write_file(to / kRecordFile, base::as_bytes(snapshot.record)));
   remove_earlier_keys(folder.record(), to);
-  return base::sync_folder(target);
+  ZKP_CHECK(base::sync_folder(target));
+  return copy_replaceable_files(folder, target, job);
 }
 
 }  // namespace zkp::ceremony

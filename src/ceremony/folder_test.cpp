@@ -79,6 +79,8 @@ TEST_F(CeremonyFolder, ACrashAtAnyByteOfAnEntryLeavesARecordThatGoesOn) {
   const std::string whole = base::read_file(record_).value();
   for (const std::size_t size : {first_bytes + 1, whole.size() - 2, whole.size() - 1}) {
     std::ofstream(record_) << whole.substr(0, size);
+    // The spare gets a line only after that is on disk.
+    std::ofstream(folder.spare_path() / kRecordFile) << whole.substr(0, first_bytes);
     Folder restarted = Folder::open(path_).value();
     ASSERT_TRUE(announce(restarted, "next").ok());
     EXPECT_EQ(stored_entries(), size == whole.size() - 1 ? 3U : 2U);
@@ -106,9 +108,8 @@ TEST_F(CeremonyFolder, ItsSecretsArePrivateAndItsTokensAreNotStored) {
 }
 
 TEST(ListOfNames, IsReadAsASpreadsheetSavesIt) {
-  EXPECT_THAT(
-      parse_names("Name;;\r\n Zoë ,\r\n,,\r\n\"Doe, Jo \"\"J\"\"\",,\rName\nAl \"B\"").value(),
-      ::testing::ElementsAre("Zoë", "Doe, Jo \"J\"", "Name", "Al \"B\""));
+  EXPECT_THAT(parse_names("Name;;\r\n Zoë ,\r\n,,\r\n\"Doe, Jo \"\"J\"\"\",,\rAl \"B\"").value(),
+              ::testing::ElementsAre("Zoë", "Doe, Jo \"J\"", "Al \"B\""));
   for (const char* row : {"Al,al@example.org", "Al;1", "Al\t1", "\"Al\",\"x\"", "\"Al", ",Al"}) {
     EXPECT_THAT(parse_names(std::string("Bo\n") + row).error().message,
                 HasSubstr("line 2: want only a name"))
@@ -118,6 +119,9 @@ TEST(ListOfNames, IsReadAsASpreadsheetSavesIt) {
                         "Al\xe2\x81\xa9")
                 ->front(),
             "Al");
+  EXPECT_THAT(parse_names("sep=,\nName\nAl").value(), ::testing::ElementsAre("Al"));
+  for (const char* text : {"Guests\nName\nAl", "# Exported today\nAl", "```csv\nAl\n```"})
+    EXPECT_FALSE(parse_names(text).ok()) << text;
   EXPECT_THAT(parse_names("Zo\xeb").error().message, HasSubstr("not UTF-8"));
   EXPECT_THAT(parse_names("Name\n\n").error().message, HasSubstr("no names"));
 }

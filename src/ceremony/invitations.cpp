@@ -86,12 +86,22 @@ base::Result<Invitations> parse_invitations(std::string_view text) {
 }
 
 base::Result<std::vector<std::string>> parse_names(std::string_view text) {
+  const auto no_name = [](std::size_t number, const char* why) {
+    return in_line(number, {base::ErrorCode::invalid_argument, why});
+  };
   std::vector<std::string> names;
   for (std::size_t number = 1; !text.empty(); ++number) {
-    auto name = name_in_row(take_line(text));
+    const std::string_view row = take_line(text);
+    if (number == 1 && row.size() <= 5 && row.starts_with("sep=")) continue;  // Excel's separator.
+    if (row.starts_with('#') || row.starts_with("```"))
+      return no_name(number,
+                     "this looks like no name. Remove it, or put it between quotation marks");
+    auto name = name_in_row(row);
     if (!name.ok()) return in_line(number, name.error());
-    const bool is_heading = number == 1 && (base::equal_without_case(*name, "name") ||
-                                            base::equal_without_case(*name, "names"));
+    const bool is_heading =
+        base::equal_without_case(*name, "name") || base::equal_without_case(*name, "names");
+    if (is_heading && !names.empty())
+      return no_name(number, "this is a heading, so remove what is above it");
     if (!name->empty() && !is_heading) names.push_back(*std::move(name));
   }
   if (names.empty()) return base::Error{base::ErrorCode::invalid_argument, "it has no names"};

@@ -94,6 +94,22 @@ test("a backup is a ceremony, is brought up to date, and replaces nothing else",
   assert.deepEqual((await ceremony.verify("backup", ...Ceremony.OWN_FILES, "--receipt", ...receipts)).errors, []);
 });
 
+test("damage to a file that can be had again is named, and keeps no contribution from its backup", async (t) => {
+  const ceremony = await Ceremony.of(t);
+  await ceremony.contribute("Alice");
+  await ceremony.kill();
+  flipBit(ceremony.published("vote.r1cs"), 100);
+  await ceremony.serve();
+  await eventually(() => ceremony.log.includes("vote.r1cs is missing or damaged"));
+  const backUp = ["ceremony", "backup", ceremony.folder, "backup"];
+  await ceremony.fails(/vote.r1cs is missing or damaged.*Copy it/, ...backUp);
+  assert.ok(["record.jsonl", "vote_0001.zkey"].every((name) => existsSync(ceremony.path("backup/public", name))));
+  cpSync(R1CS, ceremony.published("vote.r1cs"));
+  writeFileSync(`${ceremony.folder}/private/invitations`, "damaged\n");
+  await ceremony.fails(/invitations: line 1/, ...backUp);
+  assert.match(readFileSync(ceremony.path("backup/private/invitations"), "utf8"), /^[0-9a-f]{32}/);
+});
+
 test("a plain copy works although a contribution has come between the record and the keys", async (t) => {
   const ceremony = await Ceremony.of(t);
   await ceremony.contribute("Alice");

@@ -59,7 +59,7 @@ class Members {
   }
   base::Time time(const char* name) const {
     const auto parsed = base::parse_rfc3339(text(name));
-    if (!parsed.ok()) fail(name, "a time");
+    if (!parsed.ok()) fail(name, "a time as the coordinator has written it");
     return parsed.ok() ? *parsed : base::Time();
   }
   [[nodiscard]] Members inside(const Json& object) const { return {object, status_}; }

@@ -7,6 +7,7 @@
 #include "base/os/folder.h"
 #include "base/os/new_file.h"
 #include "ceremony/record/verdict.h"
+#include "ceremony/starting_files.h"
 #include "files/kind.h"
 
 namespace zkp::ceremony::server {
@@ -181,6 +182,14 @@ base::Status CeremonyCoordinator::check_before_sending(const std::filesystem::pa
 void CeremonyCoordinator::check_keys() {
   for (std::size_t circuit = 0; circuit < uploads_.size(); ++circuit)
     (void)keeper_.check(circuit, KeyKeeper::When::if_due);  // It logs its findings.
+}
+
+void CeremonyCoordinator::check_starting_files() {
+  for (const auto& [name, digest] : starting_files(beginning_)) {
+    const std::filesystem::path path = folder_.public_path() / name;
+    if (const auto is_sound = has_digest(path, digest, job_); is_sound.ok() && !*is_sound)
+      base::log_error("{}", damaged_starting_file(path).message);
+  }
 }
 
 void CeremonyCoordinator::check_record() {

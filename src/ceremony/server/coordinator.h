@@ -31,6 +31,7 @@ class CeremonyCoordinator {
   base::Status check_before_sending(const std::filesystem::path& file);
   void check_keys();
   void check_record();
+  void check_starting_files();  // It only logs their damage.
 
   [[nodiscard]] nlohmann::ordered_json status();
   // Returns the part of the record that is surely on disk.

@@ -108,9 +108,10 @@ class RunningServer final : public CeremonyServer {
   }
 
   void scrub(unsigned count) {
-    constexpr unsigned kScrubsPerRecord = 20;
+    constexpr unsigned kScrubsPerRecord = 20, kScrubsPerStart = 3600;
     coordinator_->check_keys();
     if (count % kScrubsPerRecord == 0) coordinator_->check_record();
+    if (count % kScrubsPerStart == 0) coordinator_->check_starting_files();
   }
 
   const base::FolderLock lock_;

@@ -402,10 +402,8 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
                 ->check(CLI::Range(1U, tools::trusted_setup::kMaxPower))
                 ->excludes(circuits, ptau);
         command
-            .add_option(
-                "--zkey", arguments.keys,
-                "Take over a running ceremony from this latest key of a circuit; can be repeated")
-            ->allow_extra_args(false)
+            .add_option("--zkey", arguments.keys,
+                        "Take over a running ceremony from the latest keys of its circuits")
             ->excludes(power);
         command.add_option("--curve", arguments.curve, "For phase 1: bn128 or bls12381")
             ->capture_default_str()
