@@ -58,6 +58,7 @@ zkp ceremony announce vote --ends 3h
 zkp ceremony serve vote --public-url https://ceremony.example.org
 zkp ceremony invite vote --count 50
 zkp ceremony status vote
+zkp ceremony backup vote /mnt/other-disk/vote
 zkp ceremony contribute "$LINK" --name Alice
 zkp ceremony finish vote --beacon "$VALUE"
 zkp ceremony verify https://ceremony.example.org --receipt receipt.json --r1cs vote.r1cs

@@ -105,7 +105,7 @@ base::Error with_advice_to_debug(base::Error error, prover::engine::WitnessProgr
   const bool has_failed =
       error.reason == base::Reason::unsatisfied || error.reason == base::Reason::program_failed;
   if (has_failed && mode != prover::engine::WitnessProgram::Mode::graph) {
-    error.message += ". `zkp wtns debug` with the same program and inputs explains why";
+    error.details.push_back({"", "`zkp wtns debug` with the same program and inputs explains why"});
   }
   return error;
 }
