@@ -87,7 +87,7 @@ function* faultsOf(command, { curve, url, files, ofOtherCurve }) {
         naming.test(error) ||
         MISSING[kinds[0]]?.test(error) ||
         (kinds.includes("inputJson") && kind.endsWith("Json")) ||
-        /^zkp: sym: its signals/.test(error);
+        /: sym: its signals/.test(error);
       // A network knows no paths, and names the part of the request instead.
       const isBlamed =
         error.startsWith(`zkp: ${path}: `) || (words.includes("URL") && !error.includes(".bin") && error.includes(words[at - 1].slice(2)));
