@@ -30,6 +30,12 @@ std::string error_of(const path& folder) {
   return credentials.ok() ? "" : credentials.error().message;
 }
 
+TEST_F(Certificates, AnEmptyKeyIsRefused) {
+  const path node = cluster_.issue(kWorker);
+  std::filesystem::resize_file(node / kKeyFile, 0);
+  EXPECT_THAT(error_of(node), HasSubstr("want a private key in PEM format"));
+}
+
 TEST_F(Certificates, OpenSslAcceptsEachCertificateForItsRole) {
   for (const Identity& identity : {kCoordinator, kGateway, kWorker, kOperator}) {
     SCOPED_TRACE(to_uri(identity));

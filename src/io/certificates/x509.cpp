@@ -22,7 +22,8 @@ using StoreContext = std::unique_ptr<X509_STORE_CTX, Free<X509_STORE_CTX_free>>;
 using GeneralNames = std::unique_ptr<GENERAL_NAMES, Free<GENERAL_NAMES_free>>;
 
 Bio reader(base::ByteView bytes) {
-  Bio bio(BIO_new_mem_buf(bytes.data(), static_cast<int>(bytes.size())));
+  const void* const data = bytes.data();  // OpenSSL refuses the null pointer of an empty file.
+  Bio bio(BIO_new_mem_buf(data == nullptr ? "" : data, static_cast<int>(bytes.size())));
   ZKP_ASSERT(bio != nullptr);
   return bio;
 }
