@@ -123,8 +123,8 @@ def test_a_damaged_download_is_suspected(zkp, tmp_path, name, damage, advice):
 
 
 def test_an_unknown_setting_in_a_file_is_named(tmp_path):
-    (tmp_path / "settings").write_text("slotz postgresql://user:password@host\n")
-    assert "--config: there is no setting slotz\n" in attempt(program("zkp-worker"), "--config", tmp_path / "settings").stderr
+    (tmp_path / "settings").write_text("slotz = postgresql://user:password@host\n")
+    assert "--config: line 1: there is no setting slotz\n" in attempt(program("zkp-worker"), "--config", tmp_path / "settings").stderr
 
 
 def helps(name, *words):

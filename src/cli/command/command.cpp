@@ -97,6 +97,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
   });
   Chosen chosen;
   declare(app, chosen);
+  read_numbers_as_decimal(app);
   if (!is_snarkjs) add_help_command(app);
   std::vector<std::string> given(argv + 1, argv + argc);
   if (argc > 1 && argv[1] == kCompleteCommand) {

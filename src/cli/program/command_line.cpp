@@ -125,11 +125,6 @@ std::string explain(const Place& place, const CLI::ParseError& error) {
   if (const std::string other = between(message, " excludes "); !other.empty()) {
     return fmt::format("use either {} or {}", message.substr(0, message.find(' ')), other);
   }
-  if (const std::string name = between(message, "INI was not able to parse "); !name.empty()) {
-    // A line without "=" is all name, and may contain a password.
-    return "--config: there is no setting " +
-           printable(name.substr(0, name.find_first_of(" \t:.")));
-  }
   return without_notation(*place.command, message);
 }
 
@@ -292,6 +287,20 @@ std::optional<CLI::ParseError> find_inline_json(const CLI::App& program,
                                   base::kInlineJson));
   }
   return std::nullopt;
+}
+
+void read_numbers_as_decimal(CLI::App& command) {
+  const auto drop_zeros = [](std::string& number) {
+    while (number.size() > 1 && number[0] == '0' && number[1] >= '0' && number[1] <= '9')
+      number.erase(0, 1);
+    return std::string();
+  };
+  for (CLI::Option* const option : command.get_options()) {
+    const std::string type = option->get_type_name();
+    if (type.starts_with("INT") || type.starts_with("UINT"))
+      option->transform(CLI::Validator(drop_zeros, ""));
+  }
+  for (CLI::App* const inner : command.get_subcommands({})) read_numbers_as_decimal(*inner);
 }
 
 std::string command_name(const CLI::App& command) {

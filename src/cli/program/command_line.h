@@ -32,6 +32,9 @@ Place find_place(const CLI::App& program, std::span<const std::string> words);
 std::optional<CLI::ParseError> find_inline_json(const CLI::App& program,
                                                 std::span<const std::string> words);
 
+// Makes 030 mean thirty in all options that are declared so far. CLI11 would take it for octal.
+void read_numbers_as_decimal(CLI::App& command);
+
 // Returns the full name, such as "zkp proof submit".
 std::string command_name(const CLI::App& command);
 

@@ -15,6 +15,7 @@
 #include "base/text/host.h"
 #include "base/version/version.h"
 #include "cli/program/command_line.h"
+#include "cli/program/settings_file.h"
 
 namespace zkp::cli {
 
@@ -147,10 +148,11 @@ int run_service(int argc, char** argv, const std::string& name, const std::strin
   const std::string file = variable == nullptr ? "" : variable;
   app.set_config("--config", file, "File with settings, one `name = value` per line", !file.empty())
       ->envname(environment_name("config"));
-  app.allow_config_extras(CLI::config_extras_mode::error);
+  app.config_formatter(settings_file_format(app));
   bool core_dumps = false;
   add_core_dumps_switch(app, core_dumps);
   declare(app);
+  read_numbers_as_decimal(app);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {

@@ -9,6 +9,7 @@
 #include "base/reloaded/reloaded.h"
 #include "base/text/host.h"
 #include "cli/program/program.h"
+#include "files/text_encoding.h"
 #include "io/s3/bucket.h"
 #include "io/s3/provider.h"
 #include "io/s3/renewed_credentials.h"
@@ -56,7 +57,8 @@ base::Result<Source> credentials_from_environment() {
 
 base::Result<Source> credentials_from_file(const std::string& file) {
   const auto read = [file]() -> base::Result<s3::AccessKey> {
-    ZKP_TRY(const base::SecretBytes text, base::read_secret_file(file));
+    ZKP_TRY(const base::SecretBytes content, base::read_secret_file(file));
+    ZKP_TRY(const base::SecretBytes text, files::to_utf8(content.reveal()));
     return s3::AccessKey::parse(base::as_text(text.reveal()));
   };
   ZKP_TRY(const std::shared_ptr<base::Reloaded<s3::AccessKey>> reloaded,
