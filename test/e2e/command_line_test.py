@@ -153,6 +153,18 @@ def test_each_help_has_plain_words_and_true_examples(name):
             assert {word for word in words if word.startswith("--")} <= set(options), words
 
 
+@pytest.mark.parametrize("group", ["groth16", "plonk", "fflonk", "powersoftau", "r1cs", "wtns", "zkey", "file"])
+def test_each_option_of_snarkjs_commands_takes_the_next_word_as_its_value(group, tmp_path):
+    """These commands' words are reordered. An unknown option would get the first file, and its value would become a file."""
+    wrong = []
+    for command, text in helps("zkp", group):
+        for option in re.findall(r"(?m)^  (?:-\w, )?(--[\w-]+) [A-Z]", text):
+            apart, joined = (attempt(ZKP, *command[1:], *"abcdefgh", *form, cwd=tmp_path) for form in ([option, "1"], [f"{option}=1"]))
+            if apart.stderr != joined.stderr:  # Each names the first argument that is too many.
+                wrong.append((*command, option))
+    assert wrong == []
+
+
 def test_the_help_begins_with_files_and_never_runs_a_command(zkp):
     assert zkp("help", "groth16", "prove", "--threads") == zkp("groth16", "prove", "--help")
     assert zkp("help").index("  groth16 ") < zkp("help").index("  dev ")
