@@ -153,16 +153,22 @@ def test_each_help_has_plain_words_and_true_examples(name):
             assert {word for word in words if word.startswith("--")} <= set(options), words
 
 
-@pytest.mark.parametrize("group", ["groth16", "plonk", "fflonk", "powersoftau", "r1cs", "wtns", "zkey", "file"])
-def test_each_option_of_snarkjs_commands_takes_the_next_word_as_its_value(group, tmp_path):
-    """These commands' words are reordered. An unknown option would get the first file, and its value would become a file."""
-    wrong = []
-    for command, text in helps("zkp", group):
-        for option in re.findall(r"(?m)^  (?:-\w, )?(--[\w-]+) [A-Z]", text):
-            apart, joined = (attempt(ZKP, *command[1:], *"abcdefgh", *form, cwd=tmp_path) for form in ([option, "1"], [f"{option}=1"]))
-            if apart.stderr != joined.stderr:  # Each names the first argument that is too many.
-                wrong.append((*command, option))
-    assert wrong == []
+def test_each_option_of_snarkjs_commands_takes_the_next_word_as_its_value(tmp_path):
+    """zkp moves these commands' options before their files, so it must know which options have a value."""
+    options = [
+        (*command[1:], option)
+        for group in ("groth16", "plonk", "fflonk", "powersoftau", "r1cs", "wtns", "zkey", "file")
+        for command, text in helps("zkp", group)
+        for option in re.findall(r"(?m)^  (?:-\w, )?(--[\w-]+) [A-Z]", text)
+    ]
+    assert ("groth16", "verify", "--for") in options
+    for *command, option in options:
+        apart, joined = (attempt(ZKP, *command, *"abcdefgh", *form, cwd=tmp_path) for form in ([option, "1"], [f"{option}=1"]))
+        assert apart.stderr == joined.stderr, (command, option)  # Each names the first argument that is too many.
+
+
+def test_a_number_with_a_leading_zero_is_decimal(zkp):
+    assert "missing: cannot open" in zkp("groth16", "prove", "--threads", "09", "missing", "missing", status=1)
 
 
 def test_the_help_begins_with_files_and_never_runs_a_command(zkp):

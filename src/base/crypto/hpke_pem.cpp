@@ -36,8 +36,7 @@ struct PemBlock {
 
 PemFile open_pem(ByteView pem) {
   ZKP_ASSERT(pem.size() <= std::numeric_limits<int>::max());
-  const void* const data = pem.data();  // OpenSSL refuses the null pointer of an empty file.
-  PemFile file(BIO_new_mem_buf(data == nullptr ? "" : data, static_cast<int>(pem.size())));
+  PemFile file(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
   ZKP_ASSERT(file != nullptr);
   return file;
 }
@@ -51,6 +50,7 @@ Result<std::vector<SecretBytes>> read_hpke_private_keys(ByteView pem) {
   const Error unreadable{ErrorCode::data_loss,
                          "want PEM with X25519 private keys and nothing else, without a password"};
   std::vector<SecretBytes> keys;
+  if (pem.empty()) return unreadable;
   const PemFile file = open_pem(pem);
   while (true) {
     PemBlock block;

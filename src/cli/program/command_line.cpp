@@ -291,8 +291,9 @@ std::optional<CLI::ParseError> find_inline_json(const CLI::App& program,
 
 void read_numbers_as_decimal(CLI::App& command) {
   const auto drop_zeros = [](std::string& number) {
-    while (number.size() > 1 && number[0] == '0' && number[1] >= '0' && number[1] <= '9')
-      number.erase(0, 1);
+    const std::size_t first = number.starts_with('-') || number.starts_with('+') ? 1 : 0;
+    while (number[first] == '0' && number[first + 1] >= '0' && number[first + 1] <= '9')
+      number.erase(first, 1);
     return std::string();
   };
   for (CLI::Option* const option : command.get_options()) {

@@ -20,6 +20,18 @@ constexpr std::string_view kNameCharacters =
   throw CLI::ConfigError(fmt::format("--config: line {}: {}", line, cause));
 }
 
+base::SecretBytes text_of(std::istream& file) {
+  constexpr std::streamsize kMaxBytes = 1 << 20;
+  std::string bytes(kMaxBytes + 1, '\0');
+  file.read(bytes.data(), kMaxBytes + 1);
+  if (file.bad()) throw CLI::ConfigError("--config: cannot read the file");
+  if (file.gcount() > kMaxBytes) throw CLI::ConfigError("--config: want at most 1 MiB");
+  bytes.resize(static_cast<std::size_t>(file.gcount()));
+  auto text = files::to_utf8(base::as_bytes(bytes));
+  if (!text.ok()) throw CLI::ConfigError("--config: " + text.error().message);
+  return *std::move(text);
+}
+
 // Returns the length of the quoted text at the start, with both quotes, or 0 if there is none.
 std::size_t quoted_length(std::string_view text) {
   const bool is_quoted = text.starts_with('"') || text.starts_with('\'');
@@ -57,13 +69,10 @@ class SettingsFile final : public CLI::Config {
   std::string to_config(const CLI::App*, bool, bool, std::string) const override { return {}; }
 
   std::vector<CLI::ConfigItem> from_config(std::istream& file) const override {
-    const std::string bytes(std::istreambuf_iterator<char>(file), {});
-    const auto text = files::to_utf8(base::as_bytes(bytes));
-    if (!text.ok()) throw CLI::ConfigError("--config: " + text.error().message);
-
+    const base::SecretBytes text = text_of(file);
     std::map<std::string, std::vector<std::string>> values;
     std::size_t number = 0;
-    for (std::string_view line : base::split(base::as_text(text->reveal()), '\n')) {
+    for (std::string_view line : base::split(base::as_text(text.reveal()), '\n')) {
       ++number;
       line = base::trimmed(line);
       if (line.contains('\r')) refuse(number, "want lines that end in LF or CRLF, got CR alone");
@@ -72,9 +81,11 @@ class SettingsFile final : public CLI::Config {
       const std::size_t equals = line.find('=');
       const std::string value =
           equals == line.npos ? "true" : without_quotes(value_in(line.substr(equals + 1)));
-      if (value.empty()) continue;  // An empty variable does not set anything either.
+      // CLI11 would take an empty number for 0, and an empty switch for true.
+      if (value.empty() && !option.get_type_name().starts_with("TEXT"))
+        refuse(number, "want a value for " + option.get_single_name());
       std::vector<std::string>& items = values[option.get_single_name()];
-      if (option.get_items_expected_max() > 1) {
+      if (option.get_items_expected_max() > 1 && !value.empty()) {
         std::ranges::move(items_of(value), std::back_inserter(items));
       } else if (items.empty()) {
         items = {value};

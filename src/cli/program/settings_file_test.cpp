@@ -73,17 +73,30 @@ TEST(SettingsFile, ReadsListsInTheUsualForms) {
 
 TEST(SettingsFile, TakesNoNumberForOctal) {
   EXPECT_EQ(read("retention-days = 030").days, 30U);
-  EXPECT_EQ(read("retention-days = 090").days, 90U);
+  EXPECT_EQ(read("retention-days = +090").days, 90U);
 }
 
 TEST(SettingsFile, TurnsASwitchOnOnlyIfItSaysSo) {
   EXPECT_TRUE(read("insecure").insecure);
   EXPECT_TRUE(read("insecure = true").insecure);
-  for (const char* line : {"insecure =", "insecure = # Not here", "insecure = \"false\""}) {
-    EXPECT_FALSE(read(line).insecure) << line;
-  }
+  EXPECT_FALSE(read("insecure = \"false\"").insecure);
   EXPECT_THAT(read("insecure = true\nlisten = a\ninsecure = false").error,
               HasSubstr("line 3: insecure is set on an earlier line too"));
+}
+
+TEST(SettingsFile, LetsOnlyATextBeEmpty) {
+  setenv("ZKP_DATABASE", "a", 1);
+  EXPECT_EQ(read("").database, "a");
+  EXPECT_EQ(read("database =").database, "");
+  unsetenv("ZKP_DATABASE");
+  for (const char* line : {"insecure =", "insecure = # Not here", "retention-days ="}) {
+    EXPECT_THAT(read(line).error, HasSubstr("line 1: want a value for")) << line;
+  }
+}
+
+TEST(SettingsFile, HasAtMostOneMib) {
+  EXPECT_EQ(read(std::string(1 << 20, '#')).error, "");
+  EXPECT_THAT(read(std::string((1 << 20) + 1, '#')).error, HasSubstr("want at most 1 MiB"));
 }
 
 TEST(SettingsFile, NamesAWrongLineWithoutItsSecret) {
