@@ -2292,6 +2292,7 @@ components:
                   - no_worker
                   - worker_quarantined
                   - worker_suspect
+                  - worker_unreliable
                   - worker_stalled
                   - worker_slow
                   - worker_declining
@@ -2316,6 +2317,7 @@ components:
                 enum: [error, warning]
               message: {type: string}
               advice: {type: string}
+              workers: {type: array, items: {type: string}, description: "The ids of the workers that it is about, if any"}
         coordinators:
           type: array
           items:
@@ -2349,7 +2351,12 @@ components:
               reason: {type: string, description: Why it is in quarantine}
               condition:
                 description: How well it works. This and the next members are missing without a leader
-                enum: [healthy, slow, declining, stalled]
+                enum: [healthy, slow, declining, stalled, unreliable]
+              recent_faults:
+                description: >-
+                  How often it has crashed, frozen, kept losing its connection, or failed a task that another worker
+                  proved, in the last 15 minutes
+                type: integer
               relative_speed:
                 description: At most 1, the speed of the other workers. Missing until they have run the same tasks
                 type: number

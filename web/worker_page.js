@@ -37,6 +37,7 @@ const factsView = (worker) =>
     { id: "facts" },
     facts([
       ["Condition", worker.state !== "dead" && (worker.condition ? badge(worker.condition) : "not reported by this leader")],
+      ["Faults", Boolean(worker.recent_faults) && `${count(worker.recent_faults ?? 0)} in the last 15 minutes`],
       ["Quarantine", worker.reason],
       ["Other attempts", worker.attempts && otherAttempts(worker.attempts)],
       ["Last heard", worker.last_heard_at && time(worker.last_heard_at)],

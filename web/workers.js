@@ -7,19 +7,19 @@ import { link } from "./route.js";
  * Only a leader knows the members from `condition` on.
  * @typedef {{ id: string, state: string, slots: number, used: number, version: string, kernels: string,
  *   memory_bytes: number, proof_systems: string[], reason?: string, condition?: string, relative_speed?: number,
- *   disk_delay_ms?: number, keys_in_memory?: number, last_heard_at?: string,
+ *   disk_delay_ms?: number, keys_in_memory?: number, last_heard_at?: string, recent_faults?: number,
  *   attempts?: { completed: number, failed: number, declined: number, stalled: number } }} Worker
- * @typedef {{ code: string, severity: string, message: string, advice: string }} NetworkProblem
+ * @typedef {{ code: string, severity: string, message: string, advice: string, workers?: string[] }} NetworkProblem
  * @typedef {{ problems: NetworkProblem[], cluster?: { workers: Worker[] } }} Health
  */
 
 export const ONLY_FOR_ADMINISTRATORS = "Only an API key with the role admin shows the state of workers.";
 
 /**
- * The condition of a dead worker is out of date.
+ * The condition of a dead worker is out of date, unless it says why the worker keeps dying.
  * @type {(worker: Worker) => boolean}
  */
-export const isUnwell = ({ state, condition = "healthy" }) => condition !== "healthy" && state !== "dead";
+export const isUnwell = ({ state, condition = "healthy" }) => condition === "unreliable" || (condition !== "healthy" && state !== "dead");
 
 /** @type {(workers: Worker[]) => Worker[]} */
 export const unwellFirst = (workers) => [...workers].sort((a, b) => Number(isUnwell(b)) - Number(isUnwell(a)));
@@ -36,14 +36,8 @@ export const speedOf = ({ relative_speed: speed }) => (speed ? `${Math.max(Math.
 
 export const noWorker = () => empty("No worker is connected. Start one with ", h("code", {}, "zkp-worker"), ".");
 
-/**
- * Returns the problems whose messages have the id of one of these workers as a whole word. Ids contain no spaces.
- * @type {(problems: NetworkProblem[], ids: string[]) => NetworkProblem[]}
- */
+/** @type {(problems: NetworkProblem[], ids: string[]) => NetworkProblem[]} */
 export function problemsNaming(problems, ids) {
   const wanted = new Set(ids);
-  /** @type {(word: string) => boolean} */
-  const isWanted = (word) => wanted.has(word) || wanted.has(word.replace(/^\(|('s)?[),.:;]*$/g, ""));
-  // By text: this only chooses where a message is repeated. The overview shows all of them.
-  return problems.filter(({ message }) => message.split(" ").some(isWanted));
+  return problems.filter(({ workers = [] }) => workers.some((id) => wanted.has(id)));
 }

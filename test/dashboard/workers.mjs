@@ -44,9 +44,9 @@ async function showUnwellWorkers({ page }) {
   const odd = `<b>a/b?c#%41${"W".repeat(50)}`;
   const workers = [worker("w-1", "healthy"), worker("w-10", "stalled"), worker(odd, "slow"), worker("w-2", "declining")];
   const problems = [
-    problem("worker_stalled", "w-10 has stalled."),
-    problem("worker_slow", `${odd} is slow.`),
-    problem("versions_differ", "The versions differ: 0.1.0 (w-2, w-10)."),
+    { ...problem("worker_stalled", "w-10 has stalled."), workers: ["w-10"] },
+    { ...problem("worker_slow", `${odd} is slow.`), workers: [odd] },
+    { ...problem("versions_differ", "The versions differ: 0.1.0 (w-2, w-10)."), workers: ["w-2", "w-10"] },
   ];
   await changeAnswers(page, { "/cluster": (cluster) => ({ ...cluster, workers, problems }) });
   await open(page, url, "Overview");

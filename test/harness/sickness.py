@@ -1,4 +1,4 @@
-"""Ways to make a worker of a test's own cluster sick, while it goes on sending heartbeats."""
+"""Ways to make a worker of a test's own cluster sick."""
 
 import contextlib
 import os
@@ -45,4 +45,32 @@ def slow_cpu(cluster: ClusterScript, node: str) -> Iterator[None]:
             os.kill(pid, signal.SIGCONT)
 
     with repeatedly(throttle):
+        yield
+
+
+@contextlib.contextmanager
+def crashing(cluster: ClusterScript, node: str) -> Iterator[None]:
+    """The node is killed and started again, over and over."""
+
+    def crash(ended: threading.Event) -> None:
+        cluster("kill", node)
+        cluster("start", node)
+        ended.wait(1)
+
+    with repeatedly(crash):
+        yield
+
+
+@contextlib.contextmanager
+def freezing(cluster: ClusterScript, node: str) -> Iterator[None]:
+    """The node stands still for more than a lease, runs for a few seconds, and so on."""
+    pid = cluster.pid(node)
+
+    def freeze(ended: threading.Event) -> None:
+        os.kill(pid, signal.SIGSTOP)
+        ended.wait(8)
+        os.kill(pid, signal.SIGCONT)
+        ended.wait(3)
+
+    with repeatedly(freeze):
         yield

@@ -8,7 +8,7 @@ import shutil
 
 import pytest
 from harness import COORDINATORS, program, repeatedly, run, wait_until
-from harness.sickness import FOREVER_S, slow_disk
+from harness.sickness import FOREVER_S, crashing, slow_disk
 
 
 def status_of(api, *request):
@@ -160,6 +160,27 @@ def a_worker_lies(cluster):
 
 
 @contextlib.contextmanager
+def a_worker_is_killed(cluster):
+    """And nothing restarts it."""
+    cluster("kill", "worker-1")
+    try:
+        yield
+    finally:
+        cluster("start", "worker-1")
+        cluster("zkp", "worker", "release", "worker-1")
+
+
+@contextlib.contextmanager
+def a_worker_keeps_crashing(cluster):
+    """The operator releases it after the repair."""
+    try:
+        with crashing(cluster, "worker-1"):
+            yield
+    finally:
+        cluster("zkp", "worker", "release", "worker-1")
+
+
+@contextlib.contextmanager
 def a_worker_lacks_the_key_of_inputs(cluster):
     """The other worker proves the tasks that it declines."""
     api, key = cluster.api(), cluster.scratch / "other.pem"
@@ -230,6 +251,8 @@ FAULTS = {
     "ZkpTaskFitsNoPool": all_pools_are_too_small,
     "ZkpTasksFail": all_workers_are_too_small,
     "ZkpWorkerQuarantined": a_worker_lies,
+    "ZkpWorkerLost": a_worker_is_killed,
+    "ZkpWorkerUnreliable": a_worker_keeps_crashing,
     "ZkpWorkerStalled": lambda cluster: slow_disk(cluster, "worker-1", FOREVER_S),
     "ZkpWorkerSlow": lambda cluster: slow_disk(cluster, "worker-1", 1.5),
     "ZkpWorkerDeclining": a_worker_lacks_the_key_of_inputs,

@@ -64,6 +64,8 @@ tests:
       - {series: 'zkp_worker_condition{worker="b", condition="stalled"}', values: 1+0x5}
       - {series: 'zkp_worker_condition{worker="c", condition="slow"}', values: 1+0x5}
       - {series: 'zkp_worker_condition{worker="d", condition="declining"}', values: 1+0x5}
+      - {series: 'zkp_worker_condition{worker="e", condition="unreliable"}', values: 1+0x5}
+      - {series: 'zkp_worker_condition{worker="f", condition="lost"}', values: 1+0x5}
     promql_expr_test:
       - eval_time: 3m
         expr: count by (alertname, worker) (ALERTS{alertstate="firing"})
@@ -71,3 +73,5 @@ tests:
           - {labels: '{alertname="ZkpWorkerStalled", worker="b"}', value: 1}
           - {labels: '{alertname="ZkpWorkerSlow", worker="c"}', value: 1}
           - {labels: '{alertname="ZkpWorkerDeclining", worker="d"}', value: 1}
+          - {labels: '{alertname="ZkpWorkerUnreliable", worker="e"}', value: 1}
+          - {labels: '{alertname="ZkpWorkerLost", worker="f"}', value: 1}

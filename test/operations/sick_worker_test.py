@@ -1,4 +1,4 @@
-"""One of two workers hangs or is slow in its disk, its network or its CPU. The tests print latencies, and assert none."""
+"""One of two workers crashes, freezes, hangs or is slow. The tests print latencies, and assert none."""
 
 import socket
 import statistics
@@ -8,7 +8,7 @@ from typing import Any
 
 from harness import wait_until
 from harness.operated import Operated, relay
-from harness.sickness import FOREVER_S, slow_cpu, slow_disk
+from harness.sickness import FOREVER_S, crashing, freezing, slow_cpu, slow_disk
 
 TASK = {"circuit_type": "merkle_tree", "public_inputs": ["1"] * 3, "private_inputs": ["1"]}
 SAMPLE = 20
@@ -96,3 +96,30 @@ class SickWorker(Operated):
         self.expect_named_and_avoided("slow")
         is_slow.clear()
         self.expect_recovery()
+
+    def expect_no_harm_from(self, fault: Any) -> None:
+        self.up()
+        self.measure_healthy()
+        tasks = []
+
+        def is_named() -> bool:
+            tasks.extend(self.api.submit({**TASK, "options": {"max_attempts": 1}}) for _ in range(5))
+            return self.workers()["worker-1"]["recent_faults"] >= 3
+
+        with fault(self.cluster, "worker-1"):
+            wait_until("worker-1 has three faults", is_named, timeout_s=300)
+            self.assertRegex(self.zkp(self.api, "doctor").stdout, r"(?s)worker-1 .*#worker_unreliable")
+            metrics = self.cluster.api(self.leader()).send("GET", "/metrics")[1]
+            self.assertIn('zkp_worker_condition{worker="worker-1",condition="unreliable"} 1', metrics)
+            for task in tasks:
+                self.completes(task)
+            self.assertEqual({self.prove()[0] for _ in range(SAMPLE)}, {"worker-2"})
+        wait_until("worker-1 is back", lambda: self.workers()["worker-1"]["state"] == "active")
+        self.cluster("zkp", "worker", "release", "worker-1")
+        self.assertEqual(self.workers()["worker-1"]["condition"], "healthy")
+
+    def test_a_worker_keeps_crashing(self) -> None:
+        self.expect_no_harm_from(crashing)
+
+    def test_a_worker_keeps_freezing(self) -> None:
+        self.expect_no_harm_from(freezing)

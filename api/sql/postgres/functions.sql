@@ -943,6 +943,11 @@ BEGIN
   UPDATE attempts SET ended_at = now, outcome = ended_outcome WHERE task_id = ended_task AND ended_at IS NULL;
 END $$;
 
+-- Returns a value of tasks.failed_on that includes the worker.
+CREATE OR REPLACE FUNCTION with_worker(workers text, worker text) RETURNS text LANGUAGE sql IMMUTABLE AS $$
+  SELECT CASE WHEN worker = '' OR worker = ANY (string_to_array(workers, ' ')) THEN workers ELSE workers || worker || ' ' END
+$$;
+
 -- If no worker got the attempt, this function adds it to the history, so that the attempt numbers have no gaps.
 CREATE OR REPLACE FUNCTION release_task(acting_term bigint, released_id uuid, released_attempt bigint, again_at timestamptz,
   spent bigint, floor_bytes bigint, how text, now timestamptz)
@@ -952,7 +957,8 @@ DECLARE
 BEGIN
   PERFORM fence(acting_term);
   UPDATE tasks SET status = 'pending', not_before = again_at, failures = failures + spent, progress = 0,
-    memory_floor_bytes = greatest(memory_floor_bytes, floor_bytes), assigned_at = NULL, started_at = NULL
+    memory_floor_bytes = greatest(memory_floor_bytes, floor_bytes), assigned_at = NULL, started_at = NULL,
+    failed_on = CASE how WHEN 'internal' THEN with_worker(failed_on, worker_id) ELSE failed_on END
   WHERE id = released_id AND attempt = released_attempt AND status IN ('assigned', 'running')
   RETURNING worker_id INTO worker;
   IF NOT FOUND THEN
@@ -975,7 +981,7 @@ BEGIN
   IF NOT release_task(acting_term, lost_id, lost_attempt, again_at, spent, floor_bytes, how, now) THEN
     RETURN false;
   END IF;
-  UPDATE tasks SET losses = losses + 1 WHERE id = lost_id;
+  UPDATE tasks SET losses = losses + 1, failed_on = with_worker(failed_on, worker_id) WHERE id = lost_id;
   RETURN true;
 END $$;
 

@@ -152,8 +152,8 @@ CREATE TABLE tasks (id uuid NOT NULL, status text NOT NULL, project text NOT NUL
   key_digest text NOT NULL DEFAULT '', failure_code text, failure_message text, traceparent text NOT NULL DEFAULT '',
   losses integer NOT NULL DEFAULT 0, is_of_visitor boolean NOT NULL DEFAULT false, has_upload boolean,
   values_digest text NOT NULL DEFAULT '', labels text, submitter text NOT NULL DEFAULT '', timing text,
-  witness_time_varies boolean NOT NULL DEFAULT false, PRIMARY KEY (id), UNIQUE (project, idempotency_key),
-  CHECK (is_valid_task(status, input_kind, finished_at IS NOT NULL, proof_json IS NOT NULL,
+  witness_time_varies boolean NOT NULL DEFAULT false, failed_on text NOT NULL DEFAULT '', PRIMARY KEY (id), UNIQUE (project,
+  idempotency_key), CHECK (is_valid_task(status, input_kind, finished_at IS NOT NULL, proof_json IS NOT NULL,
   failure_code IS NOT NULL)) NOT VALID) WITH (fillfactor=85);
 CREATE INDEX tasks_by_circuit ON tasks (circuit_id) WHERE status = 'pending';
 CREATE INDEX tasks_by_deadline ON tasks (deadline_at) WHERE finished_at IS NULL AND deadline_at IS NOT NULL;

@@ -88,7 +88,7 @@ CREATE TABLE tasks (id TEXT PRIMARY KEY NOT NULL, status TEXT NOT NULL CHECK (st
   failure_code TEXT, failure_message TEXT, traceparent TEXT NOT NULL DEFAULT '', losses INTEGER NOT NULL DEFAULT 0,
   is_of_visitor INTEGER NOT NULL DEFAULT 0, has_upload INTEGER, values_digest TEXT NOT NULL DEFAULT '', labels TEXT,
   submitter TEXT NOT NULL DEFAULT '', timing TEXT, witness_time_varies INTEGER NOT NULL DEFAULT 0,
-  CHECK ((status IN ('completed', 'failed', 'cancelled')) = (finished_at IS NOT NULL)),
+  failed_on TEXT NOT NULL DEFAULT '', CHECK ((status IN ('completed', 'failed', 'cancelled')) = (finished_at IS NOT NULL)),
   CHECK ((status = 'completed') = (proof_json IS NOT NULL)), CHECK ((status = 'failed') = (failure_code IS NOT NULL)),
   UNIQUE (project, idempotency_key)) STRICT;
 CREATE INDEX queued_by_id ON tasks (id) WHERE status = 'pending';

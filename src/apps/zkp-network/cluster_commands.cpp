@@ -181,7 +181,8 @@ void add_cluster_commands(CLI::App& app, cli::Chosen& chosen) {
   cli::add_command<ClusterOptions>(*worker, chosen, "drain",
                                    "Have a worker finish its tasks, and end",
                                    declare_name("Its id"), drain_worker);
-  cli::add_command<ClusterOptions>(*worker, chosen, "release", "End a worker's quarantine",
+  cli::add_command<ClusterOptions>(*worker, chosen, "release",
+                                   "End a worker's quarantine, and forget its faults",
                                    declare_name("Its id"), release_worker);
 }
 

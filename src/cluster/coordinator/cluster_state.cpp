@@ -32,6 +32,7 @@ v1::WorkerVitals write_vitals(const scheduler::WorkerView& view) {
   vitals.set_failed(view.counts.failed);
   vitals.set_declined(view.counts.declined);
   vitals.set_stalled(view.counts.stalled);
+  vitals.set_faults(view.faults);
   vitals.set_keys_in_memory(view.loaded_keys);
   vitals.set_last_heard_unix_ms(base::to_unix_ms(view.last_heard));
   return vitals;

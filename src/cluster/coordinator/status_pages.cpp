@@ -20,14 +20,19 @@ base::Result<std::string> ready_json(const Coordinator& coordinator, store::Stor
                                                  : "it has not caught up with the leader"};
 }
 
-// Each live worker has one series, so that an alert can name it.
+// Each worker has one series, so that an alert can name it, unless it has left on purpose. An
+// unreliable worker keeps its series while it is away, so that each return does not end its alert.
 void add_conditions(const KnownCluster& state, status::Metrics& metrics) {
-  metrics.add("zkp_worker_condition",
-              "1 for each live worker's condition: healthy, slow, declining or stalled",
-              status::Metrics::Type::Gauge);
+  metrics.add(
+      "zkp_worker_condition",
+      "1 for each worker's condition: healthy, slow, declining, stalled, unreliable or lost",
+      status::Metrics::Type::Gauge);
   for (const auto& worker : state.workers) {
-    if (worker.health == scheduler::Health::dead) continue;
-    metrics.value(1, {{"worker", worker.id.value}, {"condition", name_of(worker.condition)}});
+    const bool is_dead = worker.health == scheduler::Health::dead;
+    if (is_dead && worker.draining) continue;
+    const bool is_lost = is_dead && worker.condition != scheduler::Condition::unreliable;
+    metrics.value(1, {{"worker", worker.id.value},
+                      {"condition", is_lost ? "lost" : name_of(worker.condition)}});
   }
 }
 

@@ -130,6 +130,9 @@ bool Simulation::could_run_more(const SimulatedWorker& worker) const {
   for (const task::QueuedTask& head : heads) {
     const std::uint64_t limit = head.allowance.max_slots, max = worker.traits().memory_bytes;
     if (!head.has_key || head.memory_bytes > max) continue;
+    if (must_move(head.task) &&
+        std::ranges::count(head.task.failed_on, task::WorkerId{worker.name()}) > 0)
+      continue;
     if (!worker.traits().proof_systems.contains(head.proof_system)) continue;
     if (limit != 0 && slots_of[head.task.project] >= limit) continue;
     if (slots > 0 && head.task.losses >= task::kLossesBeforeIsolation) return false;

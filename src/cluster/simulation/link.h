@@ -58,6 +58,10 @@ class Link final : public rpc::Session, public std::enable_shared_from_this<Link
     Schedule::Moment& last = schedule_.chance(0.5) ? to_worker_ : to_coordinator_;
     last = std::max(last, schedule_.now() + duration);
   }
+  void block(microseconds duration) {
+    for (Schedule::Moment* last : {&to_worker_, &to_coordinator_})
+      *last = std::max(*last, schedule_.now() + duration);
+  }
   // Delays each further message by this time, in both directions.
   void set_latency(microseconds latency) { latency_ = latency; }
   // Returns whether an instruction is on its way to the worker.

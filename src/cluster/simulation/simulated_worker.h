@@ -38,6 +38,9 @@ struct Surroundings {
   std::function<void(const AttemptRef&)> on_start;
   std::function<void(const std::string&)> report_violation;
   bool has_equal_tasks = false;  // Otherwise a witness takes from 10 ms to 15 s.
+  // Returns whether the worker's process dies soon after it has begun this attempt.
+  std::function<bool(const std::string& worker, const AttemptRef&)> is_fatal = {};
+  std::set<task::TaskId> long_tasks = {};  // Their witnesses take a minute.
 };
 
 // The ways in which a worker can fail while it goes on sending heartbeats.
@@ -105,6 +108,11 @@ class SimulatedWorker {
   void block_one_way(microseconds duration) {
     schedule_.note("{} is cut off in one direction", name_);
     if (link_) link_->block_one_way(duration);
+  }
+  // To the leader, this looks like a process that freezes.
+  void cut_off(microseconds duration) {
+    schedule_.note("{} is cut off", name_);
+    if (link_) link_->block(duration);
   }
   [[nodiscard]] bool is_receiving() const { return link_ && link_->is_delivering(); }
   void lose_connection_to(const std::shared_ptr<Port>& port) {
@@ -202,6 +210,13 @@ class SimulatedWorker {
     microseconds witness =
         schedule_.chance(0.05) ? schedule_.draw(2s, 15s) : schedule_.draw(10ms, 2s);
     if (world_.has_equal_tasks) witness = 10ms;
+    if (world_.long_tasks.contains(e.ref.task)) witness = 1min;
+    if (world_.is_fatal && world_.is_fatal(name_, e.ref)) {
+      later(30ms, [this] {
+        crash();
+        schedule_.after(1s, [this] { start(); });
+      });
+    }
     constexpr microseconds kProof = 40ms;
     runs_[e.ref] = std::make_shared<Run>(
         Run{{.witness = witness * slowdown(), .proof = kProof * slowdown()}, witness + kProof});

@@ -32,6 +32,9 @@ namespace zkp::cluster::simulation {
 //  9. A sick worker is named, and no other. It costs no failure and no usage, leaves the median
 //     latency below 1.5 times the usual one, and counts as healthy again after it has recovered.
 // 10. While one clock at a time is wrong, all times of attempts and of ends are right.
+// 11. Beside busy workers, one that keeps crashing or being cut off fails no task, and is named.
+// 12. A task that kills its workers fails after kMaxLosses of them. It takes no other task with it,
+//     and leaves no worker blamed.
 // Properties 2, 3, 4, 7 and 8 are checked while a leader is able to act and no faults happen.
 class Simulation {
  public:
@@ -44,6 +47,9 @@ class Simulation {
   std::string run();
   // Runs a steady load instead, whose only fault is this sickness of one worker.
   std::string run_with_a_sick_worker(Sickness sickness);
+  // These run the cases of properties 11 and 12 instead.
+  std::string run_with_an_unreliable_worker(bool crashes);
+  std::string run_with_a_fatal_task();
   [[nodiscard]] std::string trace() const { return schedule_.trace.str(); }
   [[nodiscard]] std::chrono::duration<double> elapsed() const { return schedule_.elapsed(); }
 
@@ -81,7 +87,8 @@ class Simulation {
   void run_without_faults();
   void run_behind_a_backlog();
 
-  // sick_worker_test.cpp defines these two.
+  // sick_worker_test.cpp defines these three.
+  void expect_completed(const std::vector<task::TaskId>& ids);
   base::Duration run_steady_load(int tasks);
   void check_conditions(const SimulatedWorker& sick, coordinator::scheduler::Condition condition);
 

@@ -1,6 +1,7 @@
 #include "cluster/store/row.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -56,6 +57,10 @@ base::Result<Task> parse_task(const Row& row) {
   task.submitter = row.text(31);
   task.timing = stored_timing(row.text(32));
   task.witness_time_varies = row.flag(33);
+  const std::string failed_on = row.text(34);
+  for (const auto id : failed_on | std::views::split(' ')) {
+    if (!id.empty()) task.failed_on.push_back({std::string(id.begin(), id.end())});
+  }
   return task;
 }
 

@@ -45,9 +45,9 @@ base::Result<TaskId> read_id(const Row& row);
   "t.public_signals_json, t.circuit_digest, t.key_digest, t.failure_code, t.failure_message, "  \
   "t.input_bytes, t.input_kind, t.receipt, t.traceparent, t.losses, t.is_of_visitor, "          \
   "coalesce(t.has_upload, t.input_kind <> 'signals'), t.labels, t.submitter, t.timing, "        \
-  "t.witness_time_varies"
+  "t.witness_time_varies, t.failed_on"
 // The number of these columns, which is the index of the next column.
-inline constexpr int kTaskColumns = 34;
+inline constexpr int kTaskColumns = 35;
 base::Result<task::Task> read_task(const Row& row);
 // Reads a task's columns, and then one column for each other field of QueuedTask, in their order.
 base::Result<task::QueuedTask> read_queued_task(const Row& row);

@@ -88,6 +88,15 @@ bool is_retryable(FailureCode code) {
   return code == FailureCode::out_of_memory || code == FailureCode::internal;
 }
 
+bool must_move(const Task& task) {
+  return task.losses >= kLossesBeforeIsolation ||
+         task.failures >= std::clamp(task.max_attempts - 1, 1, 2);
+}
+
+void add_once(std::vector<WorkerId>& workers, const WorkerId& worker) {
+  if (std::ranges::find(workers, worker) == workers.end()) workers.push_back(worker);
+}
+
 base::LogFields log_fields(const Task& task) {
   return {{"task_id", task.id.to_string()}, {"trace_id", task.trace.id()}};
 }

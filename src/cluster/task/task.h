@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/bytes.h"
 #include "base/log/log.h"
@@ -70,9 +71,11 @@ struct Options {
   Labels labels = {};
 };
 
-// A task can be the reason why its workers crash. After it has lost kLossesBeforeIsolation workers,
-// it runs alone on a worker, so that no other task is blamed. It fails when it has lost kMaxLosses.
+// A task can be the reason why its workers crash. After kLossesBeforeIsolation losses, it runs alone
+// on a worker, so that no other task is blamed. It fails with kMaxLosses losses, if it was tried on
+// kWorkersThatConvict different workers or there is no further one.
 inline constexpr int kLossesBeforeIsolation = 2, kMaxLosses = 4;
+inline constexpr std::size_t kWorkersThatConvict = 3;
 
 using statement::CircuitId;
 using statement::JsonProof;
@@ -98,8 +101,10 @@ struct Task {
   Attempt attempt;
   // The number of failures that workers have reported. The task fails at max_attempts.
   int failures = 0;
-  // The number of attempts whose worker was lost. The task fails at kMaxLosses.
+  // The number of attempts whose worker was lost.
   int losses = 0;
+  // The different workers that were lost while they ran the task, or had an internal error.
+  std::vector<WorkerId> failed_on = {};
   // The worker of the latest attempt, or empty before the first one.
   WorkerId worker;
   double progress = 0;  // A fraction from 0 to 1.
@@ -119,6 +124,11 @@ struct Task {
   std::optional<Failure> failure;
   friend bool operator==(const Task&, const Task&) = default;
 };
+
+// Returns whether the task's next attempt belongs on a worker that it has not failed on. The same
+// worker gets a second chance, unless that would be the task's last attempt.
+bool must_move(const Task& task);
+void add_once(std::vector<WorkerId>& workers, const WorkerId& worker);
 
 // Returns the fields that every log line about a task contains.
 base::LogFields log_fields(const Task& task);

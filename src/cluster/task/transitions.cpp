@@ -103,6 +103,8 @@ Outcome release(TaskRecord& record, Attempt attempt, const Release& release, Ter
   task.status = Status::pending;
   task.failures += release.counts() ? 1 : 0;
   task.losses += release.is_loss ? 1 : 0;
+  if (release.may_be_fault_of_worker() && !task.worker.value.empty())
+    add_once(task.failed_on, task.worker);
   task.not_before = release.not_before;
   task.memory_floor_bytes = std::max(task.memory_floor_bytes, release.memory_floor_bytes);
   task.assigned_at = task.started_at = std::nullopt;

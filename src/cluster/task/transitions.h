@@ -47,6 +47,9 @@ struct Release {
 
   // Returns whether the attempt counts towards Task::max_attempts.
   [[nodiscard]] bool counts() const { return failure && failure->code != FailureCode::declined; }
+  [[nodiscard]] bool may_be_fault_of_worker() const {
+    return is_loss || (failure && failure->code == FailureCode::internal);
+  }
   // Returns the text for AttemptRecord::outcome.
   [[nodiscard]] const char* outcome() const {
     return failure ? name_of(failure->code) : "released";

@@ -103,6 +103,22 @@ groups:
           summary: "Workers that get no tasks, because they sent a wrong proof or key: {{ $value }}"
           runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerquarantined"
 
+      - alert: ZkpWorkerLost
+        expr: max by (worker) (zkp_worker_condition{condition="lost"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The worker {{ $labels.worker }} has crashed, frozen or been cut off, and has not come back
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerlost"
+
+      - alert: ZkpWorkerUnreliable
+        expr: max by (worker) (zkp_worker_condition{condition="unreliable"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: The worker {{ $labels.worker }} keeps crashing, freezing or failing good tasks
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerunreliable"
+
       - alert: ZkpWorkerStalled
         expr: max by (worker) (zkp_worker_condition{condition="stalled"})
         for: 1m

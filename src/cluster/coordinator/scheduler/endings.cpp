@@ -1,6 +1,8 @@
 #include <algorithm>
+#include <ranges>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cluster/coordinator/scheduler/scheduler.h"
 
@@ -23,7 +25,8 @@ Need Scheduler::need_of(const Flight& flight) {
           .memory_floor_bytes = flight.memory_floor_bytes,
           .key_digest = flight.key_digest,
           .previous_worker = flight.worker,
-          .extra_memory_bytes = flight.extra_memory_bytes};
+          .extra_memory_bytes = flight.extra_memory_bytes,
+          .failed_on = flight.failed_on};
 }
 
 Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
@@ -35,6 +38,7 @@ Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {
   flight.memory_floor_bytes = task.memory_floor_bytes;
   flight.failures = task.failures;
   flight.losses = task.losses;
+  flight.failed_on = task.failed_on;
   flight.extra_memory_bytes = extra_memory_bytes_of(task);
   flight.max_attempts = task.max_attempts;
   flight.key_digest = entry.key_digest;
@@ -172,14 +176,47 @@ void Scheduler::lose(Flight& flight, bool has_lost_worker) {
   const auto earlier = static_cast<int>(std::min<std::uint64_t>(flight.ref.attempt.value, 64)) - 1;
   const base::Time not_before = now_ + task::back_off(earlier, random_.next_u64());
   if (!has_lost_worker || flight.phase != Phase::running) return release(flight, not_before);
-  if (flight.losses + 1 >= task::kMaxLosses) {
-    return fail(flight, {task::FailureCode::attempts_exhausted,
-                         fmt::format("{} workers were lost while they ran this task, the last one "
-                                     "was {}. It may need more memory than they have",
-                                     flight.losses + 1, flight.worker.value)});
+  task::add_once(flight.failed_on, flight.worker);
+  if (flight.losses + 1 >= task::kMaxLosses &&
+      (flight.failed_on.size() >= task::kWorkersThatConvict ||
+       !workers_.has_untried(need_of(flight), lease_now_))) {
+    return blame_for_losses(flight);
   }
   end(flight);
   emit(Requeue{flight.ref, not_before, std::nullopt, flight.memory_floor_bytes, true});
+}
+
+// With only one worker, nobody can tell whether that worker or the task is the cause.
+void Scheduler::blame_for_losses(Flight& flight) {
+  std::string message = fmt::format(
+      "the worker {} was lost {} times while it ran this task, and no other worker can run it. "
+      "That worker may be faulty, or the task may need more memory than it has",
+      flight.worker.value, flight.losses + 1);
+  if (flight.failed_on.size() > 1) {
+    workers_.excuse(flight.ref.task);
+    message = fmt::format(
+        "workers were lost {} times while they ran this task, which was tried on {}. It may need "
+        "more memory than they have",
+        flight.losses + 1,
+        fmt::join(flight.failed_on | std::views::transform(&WorkerId::value), ", "));
+  }
+  fail(flight, {task::FailureCode::attempts_exhausted, std::move(message)});
+}
+
+// A reported failure counts against its worker only now, so that no client can discredit workers
+// with tasks that fail everywhere.
+void Scheduler::blame_for_failures(const Flight& flight, const WorkerId& prover) {
+  if (flight.failures == 0) return;
+  for (const WorkerId& id : flight.failed_on) {
+    KnownWorker* worker = workers_.find(id);
+    if (worker != nullptr && id != prover) worker->vitals.reliability().note_fault({}, lease_now_);
+  }
+}
+
+void Scheduler::note_fault(const WorkerId& worker) {
+  std::vector<TaskId> tasks;
+  for (const AttemptRef& ref : attempts_at(worker)) tasks.push_back(ref.task);
+  workers_.find(worker)->vitals.reliability().note_fault(std::move(tasks), lease_now_);
 }
 
 void Scheduler::lose_worker(const WorkerId& worker) {

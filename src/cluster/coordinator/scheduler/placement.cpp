@@ -53,11 +53,12 @@ void Scheduler::read_queues() {
   const std::size_t free = workers_.free_slots(max, lease_now_);
   if (free == 0) return;
   // Reads extra tasks, because those being claimed or released may be pending in the store too,
-  // where they would hide the tasks behind them.
+  // where they would hide the tasks behind them. So would those that wait for another worker.
   const auto unsettled = std::ranges::count_if(flights_, [](const auto& entry) {
     return is_being_claimed(entry.second.phase) || entry.second.phase == Phase::ending;
   });
-  last_read_ = {.limit = std::max(free, kMinRead) + static_cast<std::size_t>(unsettled),
+  last_read_ = {.limit = std::max(free, kMinRead) + static_cast<std::size_t>(unsettled) +
+                         std::min(queues_.set_aside(), kMaxReadOfFewQueues),
                 .abilities = workers_.abilities(lease_now_),
                 .only = std::exchange(changed_, {})};
   if (std::exchange(queues_outdated_, false)) {
@@ -133,7 +134,9 @@ Need Scheduler::need_of(const task::QueuedTask& queued) const {
           .duration = timings_.duration(kind),
           .waited = std::max(now_ - task.not_before, base::Duration(0)),
           .passed_over = timings_.sole_worker(kind, queued.memory_bytes),
-          .may_probe = may_lose_time};
+          .may_probe = may_lose_time,
+          .failed_on = task.failed_on,
+          .must_move = task::must_move(task)};
 }
 
 // If no worker has room now, reserves one so that later tasks do not take it. A task that must run

@@ -14,18 +14,22 @@ void Queues::replace(std::vector<task::QueuedTask> heads, const ReadQueues& read
     for (const task::QueuedTask& queued : heads) forget(queued.task.project);
   } else {
     queues_.clear();
-    count_ = 0;
+    count_ = set_aside_ = 0;
   }
-  std::map<const Queue*, std::size_t> listed;
+  std::map<task::QueueId, std::size_t> listed;
+  for (const task::QueuedTask& queued : heads) listed[queue_of(queued.task)] += 1;
   for (task::QueuedTask& queued : heads) {
     if (!queued.has_key) continue;
-    Queue& queue = queues_[queued.task.project][queue_of(queued.task)];
+    const Id id(queue_of(queued.task), !queued.task.failed_on.empty());
+    const auto [entry, is_new] = queues_[queued.task.project].try_emplace(id);
+    if (is_new) count_ += 1;
+    Queue& queue = entry->second;
     queue.project = queued.task.project;
-    queue.has_more = ++listed[&queue] >= read.limit;
+    queue.has_more = listed[id.first] >= read.limit;
     queue.is_partial = queued.is_partial;
     if (!is_taken(queued.task.id)) queue.head.push_back(std::move(queued));
+    if (id.second) set_aside_ = std::max(set_aside_, queue.head.size());
   }
-  count_ += listed.size();
 }
 
 std::map<task::ProjectId, task::Allowance> Queues::projects() const {

@@ -11,6 +11,9 @@
 namespace zkp::cluster::coordinator::scheduler {
 
 // A copy of the first tasks of the store's queues, as of the last read. It is not thread-safe.
+//
+// Tasks that have failed on a worker are set aside in a second queue, because they may wait for a
+// busy worker while a free one could run the tasks behind them.
 class Queues {
  public:
   struct Queue {
@@ -28,13 +31,17 @@ class Queues {
 
   // Returns the number of queues, including those that have been emptied.
   [[nodiscard]] std::size_t count() const { return count_; }
+  // Returns the highest number of tasks that reads have set aside from one queue, since the last
+  // read of all projects began.
+  [[nodiscard]] std::size_t set_aside() const { return set_aside_; }
   [[nodiscard]] std::map<task::ProjectId, task::Allowance> projects() const;
   // Returns the project's non-empty queues, sorted by their first tasks, valid until replace().
   std::vector<Queue*> sorted_queues(const task::ProjectId& project);
 
  private:
-  std::map<task::ProjectId, std::map<task::QueueId, Queue>> queues_;
-  std::size_t count_ = 0;
+  using Id = std::pair<task::QueueId, bool>;  // The second member says whether it is set aside.
+  std::map<task::ProjectId, std::map<Id, Queue>> queues_;
+  std::size_t count_ = 0, set_aside_ = 0;
 };
 
 }  // namespace zkp::cluster::coordinator::scheduler

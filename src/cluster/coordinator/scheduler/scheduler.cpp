@@ -72,7 +72,8 @@ std::vector<WorkerView> Scheduler::workers() const {
                      .condition = worker.vitals.condition(),
                      .relative_speed = worker.vitals.relative_speed(),
                      .disk_delay = worker.vitals.disk_delay(),
-                     .counts = worker.counts});
+                     .counts = worker.counts,
+                     .faults = worker.vitals.reliability().faults()});
   }
   return views;
 }
@@ -131,7 +132,10 @@ void Scheduler::run_timers() {
 }
 
 void Scheduler::expire_leases() {
-  for (const WorkerId& worker : workers_.expire(lease_now_)) lose_worker(worker);
+  for (const WorkerId& worker : workers_.expire(lease_now_)) {
+    note_fault(worker);
+    lose_worker(worker);
+  }
   std::vector<AttemptRef> expired;
   for (const auto& [task, flight] : flights_) {
     if (is_sent(flight.phase) && flight.lease_until < lease_now_) expired.push_back(flight.ref);
@@ -233,8 +237,14 @@ void Scheduler::handle(ProofVerified& event) {
       flight != nullptr && flight->phase == Phase::verifying && flight->worker == event.worker;
   switch (event.verdict) {
     case Verdict::completed:
-      if (KnownWorker* worker = workers_.find(event.worker)) worker->counts.completed += 1;
-      if (flight != nullptr) workers_.note_key(event.worker, flight->key_digest);
+      if (KnownWorker* worker = workers_.find(event.worker)) {
+        worker->counts.completed += 1;
+        worker->vitals.reliability().note_proof();
+      }
+      if (flight != nullptr) {
+        workers_.note_key(event.worker, flight->key_digest);
+        blame_for_failures(*flight, event.worker);
+      }
       withdraw(event.ref.task);
       return;
     case Verdict::superseded:

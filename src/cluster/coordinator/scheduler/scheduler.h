@@ -70,6 +70,7 @@ struct WorkerView {
   std::optional<double> relative_speed = {};  // See Vitals.
   base::Duration disk_delay{0};
   AttemptCounts counts = {};
+  std::size_t faults = 0;  // See Reliability.
 };
 
 // Decides what the leader does: which tasks it claims, which worker gets each task, and what
@@ -125,6 +126,7 @@ class Scheduler {
     std::uint64_t key_memory_bytes = 0, memory_floor_bytes = 0;
     std::uint64_t extra_memory_bytes = 0;  // For the inputs, or kAllMemory to run alone.
     int failures = 0, max_attempts = 0, losses = 0;
+    std::vector<WorkerId> failed_on;
     WorkerId worker;
     LeaseTime slot_since{}, lease_until{};
     double fraction = 0;  // The progress that was last reported, from 0 to 1.
@@ -193,6 +195,7 @@ class Scheduler {
   void handle(AttemptFailed& event);
   void handle(SetupSucceeded& event);
   void handle(SetupFailed& event);
+  void note_return(const WorkerJoined& event);
   void note_sent(Flight& flight);
   void note_success(const Flight& flight, const std::optional<task::Stages>& stages);
   void handle(DrainRequested& event);
@@ -249,6 +252,9 @@ class Scheduler {
   void end_with_failure(Flight& flight, task::Failure failure);
   void end_declined(Flight& flight, task::Failure failure);
   void lose(Flight& flight, bool has_lost_worker);
+  void blame_for_losses(Flight& flight);
+  void blame_for_failures(const Flight& flight, const WorkerId& prover);
+  void note_fault(const WorkerId& worker);
   void lose_worker(const WorkerId& worker);
   void quarantine(const WorkerId& worker, const std::string& reason);
 

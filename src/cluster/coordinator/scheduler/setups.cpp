@@ -162,12 +162,13 @@ void Setups::on_lost(const WorkerId& worker, Effects& effects) {
 
 void Setups::count_loss(const CircuitId& circuit, Job& job, Effects& effects) {
   job.state = Job::State::waiting;
+  job.failed_on.insert(job.worker);
   if (++job.losses < task::kMaxLosses) return;
   job.state = Job::State::failing;
   effects.push_back(FailCircuit{
       circuit,
       task::Failure{task::FailureCode::internal,
-                    fmt::format("no key for {} could be made: {} workers were lost meanwhile",
+                    fmt::format("no key for {} could be made: its worker was lost {} times",
                                 circuit.to_string(), job.losses)}});
 }
 

@@ -15,7 +15,7 @@ constexpr std::size_t kMinRatios = 3, kMaxRatios = 5;
 // A worker becomes slow at kSlowRatio, and stays so until it is below kRecoveredRatio.
 constexpr double kLaggingRatio = 1.2, kRecoveredRatio = 2, kSlowRatio = 2.5;
 constexpr base::Duration kSlowDisk = 2s, kHangingDisk = 10s;
-// A task that goes to a stalled worker is expected to lose this time.
+// A task that goes to a stalled or unreliable worker is expected to lose this time.
 constexpr base::Duration kStallDelay = 30s;
 constexpr base::Duration kSlowProbeInterval = 10s, kStalledProbeInterval = 30s;
 constexpr base::Duration kEvidenceRetention = 10min, kStallRetention = 2min;
@@ -36,6 +36,8 @@ const char* name_of(Condition condition) {
       return "declining";
     case Condition::stalled:
       return "stalled";
+    case Condition::unreliable:
+      return "unreliable";
   }
   ZKP_ASSERT(false);
 }
@@ -77,7 +79,14 @@ void Vitals::note_comparison(const TimeRatio& comparison, LeaseTime lease_now) {
   }
 }
 
+void Vitals::note_restart() {
+  Vitals fresh;
+  fresh.reliability_ = std::move(reliability_);
+  *this = std::move(fresh);
+}
+
 void Vitals::expire(LeaseTime lease_now) {
+  reliability_.expire(lease_now);
   if (stalled_at_ && lease_now - *stalled_at_ > kStallRetention) stalled_at_.reset();
   if (lease_now > forget_declines_at_) declines_.clear();
   if (lease_now - compared_at_ <= kEvidenceRetention) return;
@@ -87,6 +96,7 @@ void Vitals::expire(LeaseTime lease_now) {
 }
 
 Condition Vitals::condition() const {
+  if (reliability_.is_unreliable()) return Condition::unreliable;
   if (handicap() == 2) return Condition::stalled;
   int declines = 0;
   for (const auto& [key, count] : declines_) declines += count;
@@ -102,7 +112,7 @@ bool Vitals::hangs() const {
 }
 
 int Vitals::handicap() const {
-  if (stalled_at_ || hangs()) return 2;
+  if (stalled_at_ || hangs() || reliability_.is_unreliable()) return 2;
   return is_slow_ || report_.disk_delay >= kSlowDisk ? 1 : 0;
 }
 
@@ -123,7 +133,8 @@ std::optional<double> Vitals::relative_speed() const {
 
 // A worker needs its disk only for a key that it does not have in memory.
 base::Duration Vitals::delay_of(base::Duration duration, bool has_key) const {
-  if (stalled_at_ || report_.has_stalled_attempt) return kStallDelay;
+  if (stalled_at_ || report_.has_stalled_attempt || reliability_.is_unreliable())
+    return kStallDelay;
   if (!has_key && report_.disk_delay >= kHangingDisk) return base::Duration::max();
   const base::Duration for_disk = has_key ? 0s : report_.disk_delay;
   if (!is_slow_) return for_disk;
@@ -133,7 +144,8 @@ base::Duration Vitals::delay_of(base::Duration duration, bool has_key) const {
 // Heartbeats show whether a disk or an attempt that still hangs has recovered.
 std::optional<base::Duration> Vitals::probe_interval() const {
   if (report_.has_stalled_attempt || report_.disk_delay >= kSlowDisk) return std::nullopt;
-  if (stalled_at_) return kStalledProbeInterval;
+  if (reliability_.rests()) return std::nullopt;
+  if (stalled_at_ || reliability_.is_unreliable()) return kStalledProbeInterval;
   if (ratios_.empty()) return std::nullopt;
   if (is_slow_ ? ratios_.back() < kRecoveredRatio : ratios_.back() >= kSlowRatio) return 0s;
   return lags() ? std::optional(kSlowProbeInterval) : std::nullopt;

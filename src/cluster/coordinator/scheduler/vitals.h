@@ -6,20 +6,17 @@
 #include <string>
 #include <vector>
 
-#include "base/time.h"
+#include "cluster/coordinator/scheduler/reliability.h"
 
 namespace zkp::cluster::coordinator::scheduler {
-
-// The clock for leases, which counts from the leader's start. It stands still while the leader's
-// process is paused, because no heartbeat can arrive then.
-using LeaseTime = base::Duration;
 
 // How well a worker works. Of several conditions that apply, the last one is shown.
 enum class Condition : std::uint8_t {
   healthy,
-  slow,       // It takes several times as long as other workers, or its disk takes seconds.
-  declining,  // It keeps declining tasks.
-  stalled,    // An attempt, a setup or its disk makes no progress, or did until recently.
+  slow,        // It takes several times as long as other workers, or its disk takes seconds.
+  declining,   // It keeps declining tasks.
+  stalled,     // An attempt, a setup or its disk makes no progress, or did until recently.
+  unreliable,  // It keeps crashing, freezing or failing tasks. See Reliability.
 };
 const char* name_of(Condition condition);
 
@@ -34,8 +31,8 @@ struct AttemptCounts {
   std::uint64_t completed = 0, failed = 0, declined = 0, stalled = 0;
 };
 
-// Judges one worker's process by what its attempts and heartbeats show. Every judgement ends when
-// the worker does better, or when the evidence is old. It is not thread-safe.
+// Judges one worker by what its attempts and heartbeats show. Every judgement ends when the worker
+// does better, or when the evidence is old. It is not thread-safe.
 class Vitals {
  public:
   struct Report {
@@ -49,11 +46,15 @@ class Vitals {
   void note_decline(const std::string& key_digest, base::Duration pause, LeaseTime lease_now);
   void note_comparison(const TimeRatio& comparison, LeaseTime lease_now);
   void expire(LeaseTime lease_now);
+  // Forgets all that is known about the worker's previous process, apart from its reliability.
+  void note_restart();
 
+  Reliability& reliability() { return reliability_; }
+  [[nodiscard]] const Reliability& reliability() const { return reliability_; }
   [[nodiscard]] Condition condition() const;
   // Returns whether its latest heartbeat has shown a stall, and not only an earlier one.
   [[nodiscard]] bool hangs() const;
-  // Returns 0 for a worker that is neither slow nor stalled, 1 for a slow and 2 for a stalled one.
+  // Returns 2 for a stalled or unreliable worker, 1 for a slow one, and otherwise 0.
   [[nodiscard]] int handicap() const;
   // Returns whether it is measurably slower than others, even if that is too little to be `slow`.
   [[nodiscard]] bool lags() const;
@@ -70,6 +71,7 @@ class Vitals {
   // Returns the median of the latest ratios, or 1 without enough of them.
   [[nodiscard]] double ratio() const;
 
+  Reliability reliability_;
   Report report_;
   std::optional<LeaseTime> stalled_at_;  // The last stall of an attempt, unless a result followed.
 

@@ -18,11 +18,21 @@ bool contains(const std::vector<AttemptRef>& refs, const AttemptRef& ref) {
 
 }  // namespace
 
+// A worker whose lease has ended has its fault already, or has left on purpose. One without slots
+// has not been connected to this leader.
+void Scheduler::note_return(const WorkerJoined& event) {
+  KnownWorker* worker = workers_.find(event.worker);
+  if (worker == nullptr || !worker->alive || worker->slots == 0) return;
+  if (worker->process_id != event.process_id) return note_fault(event.worker);
+  worker->vitals.reliability().note_reconnection(lease_now_);
+}
+
 // Compares the worker's attempts with those that it should have. Attempts in both lists go on. The
 // worker is told to stop the others that it runs, and those that it lost are released. An attempt
 // that it has finished keeps its lease, because its result comes next.
 void Scheduler::handle(WorkerJoined& event) {
   const WorkerId& id = event.worker;
+  note_return(event);
   keep_strays(id, {event.running.begin(), event.running.end()});
   if (!workers_.join(event, lease_now_, now_)) {
     emit(Disconnect{id, "there are too many workers"});
@@ -102,6 +112,7 @@ void Scheduler::handle(ReleaseRequested& event) {
   worker->record.reason = "";
   worker->suspended_until = {};
   worker->suspensions = 0;
+  worker->vitals.reliability() = {};
   queues_outdated_ = true;
 }
 

@@ -57,6 +57,23 @@ bool has_memory_for(const KnownWorker& worker, const Need& need) {
   return worker.used_bytes < kAllMemory && free_bytes_of(worker) >= need.memory_bytes + extra_bytes;
 }
 
+bool is_able(const KnownWorker& worker, const Need& need) {
+  return worker.memory_bytes >=
+             task::min_memory_bytes(need.memory_bytes, need.memory_floor_bytes) &&
+         worker.proof_systems.contains(need.proof_system);
+}
+
+bool has_failed_on(const Need& need, const WorkerId& id) {
+  return std::ranges::find(need.failed_on, id) != need.failed_on.end();
+}
+
+// Returns how strong the reasons are not to give this task to this worker, from 0 to 2.
+int doubt_about(const WorkerId& id, const KnownWorker& worker, const Need& need) {
+  if (need.must_move && has_failed_on(need, id)) return 2;
+  const Reliability& reliability = worker.vitals.reliability();
+  return (need.failed_on.empty() ? reliability.rests() : reliability.is_unreliable()) ? 1 : 0;
+}
+
 }  // namespace
 
 const char* name_of(Health health) {
@@ -136,7 +153,8 @@ bool Workers::join(const WorkerJoined& event, LeaseTime lease_now, base::Time no
   workers_.try_emplace(event.worker);
   change(event.worker, [&](KnownWorker& worker) {
     WorkerRecord record = std::move(worker.record);
-    Vitals vitals = worker.process_id == event.process_id ? std::move(worker.vitals) : Vitals();
+    Vitals vitals = std::move(worker.vitals);
+    if (worker.process_id != event.process_id) vitals.note_restart();
     worker = KnownWorker{.version = event.version,
                          .kernels = event.kernels,
                          .slots = event.slots,
@@ -221,6 +239,10 @@ void Workers::end_short_tasks(const WorkerId& id) {
   change(id, [](KnownWorker& worker) { worker.short_tasks_until.reset(); });
 }
 
+void Workers::excuse(const TaskId& cause) {
+  for (auto& [id, worker] : workers_) worker.vitals.reliability().excuse(cause);
+}
+
 void Workers::lose(const WorkerId& id) {
   abilities_.reset();
   change(id, [](KnownWorker& worker) { worker.alive = worker.connected = false; });
@@ -276,18 +298,39 @@ bool Workers::is_heard(const KnownWorker& worker, LeaseTime lease_now) const {
 }
 
 bool Workers::can_run(const KnownWorker& worker, const Need& need, LeaseTime lease_now) const {
-  if (worker.memory_bytes < task::min_memory_bytes(need.memory_bytes, need.memory_floor_bytes)) {
-    return false;
-  }
   const auto avoided = worker.avoided_until.find(need.key_digest);
-  return health(worker, lease_now) == Health::active &&
-         worker.proof_systems.contains(need.proof_system) &&
+  return is_able(worker, need) && health(worker, lease_now) == Health::active &&
          (avoided == worker.avoided_until.end() || avoided->second <= lease_now);
+}
+
+// A worker without slots has yet to connect to this leader, so its abilities are unknown.
+bool Workers::is_worth_waiting_for(const KnownWorker& worker, const Need& need,
+                                   LeaseTime lease_now) const {
+  const Health now = health(worker, lease_now);
+  return (now == Health::active || now == Health::suspect) &&
+         (worker.slots == 0 || is_able(worker, need)) && !worker.vitals.hangs() &&
+         worker.vitals.condition() != Condition::declining;
+}
+
+// A worker that crashes is always free, so a task must be willing to wait for a busy one.
+bool Workers::is_least_doubted(const Entry& entry, const Need& need, LeaseTime lease_now) const {
+  const int doubt = doubt_about(entry.first, entry.second, need);
+  return doubt == 0 || std::ranges::none_of(workers_, [&](const Entry& other) {
+           return doubt_about(other.first, other.second, need) < doubt &&
+                  is_worth_waiting_for(other.second, need, lease_now);
+         });
+}
+
+bool Workers::has_untried(const Need& need, LeaseTime lease_now) const {
+  return std::ranges::any_of(workers_, [&](const Entry& other) {
+    return !has_failed_on(need, other.first) && is_worth_waiting_for(other.second, need, lease_now);
+  });
 }
 
 // A task takes a slow worker once it has waited for as long as it would lose there. It then takes
 // at most twice as long as with the better choice, and with a backlog every worker has work.
 bool Workers::helps(const Entry& entry, const Need& need, LeaseTime lease_now) const {
+  if (!is_least_doubted(entry, need, lease_now)) return false;
   const Vitals& vitals = entry.second.vitals;
   const int handicap = vitals.handicap();
   if (handicap == 0) return true;
@@ -295,8 +338,10 @@ bool Workers::helps(const Entry& entry, const Need& need, LeaseTime lease_now) c
   const base::Duration delay = vitals.delay_of(need.duration.value_or(kUnknownDuration),
                                                has_key(entry.second, need.key_digest));
   if (need.waited >= delay && !has_stalled_here) return true;
+  const int doubt = doubt_about(entry.first, entry.second, need);
   return std::ranges::none_of(workers_, [&](const Entry& other) {
-    return other.second.vitals.handicap() < handicap && can_run(other.second, need, lease_now);
+    return other.second.vitals.handicap() < handicap && can_run(other.second, need, lease_now) &&
+           doubt_about(other.first, other.second, need) <= doubt;
   });
 }
 
@@ -393,13 +438,15 @@ const WorkerId* Workers::choose_ahead(const Need& need, bool may_wait,
   for (const WorkerId* id : candidates) {
     const KnownWorker& worker = workers_.at(*id);
     if (may_wait && need.duration && worker.last_short_task <= 3 * *need.duration &&
-        *id != need.previous_worker && has_memory_for(worker, need) &&
+        *id != need.previous_worker && !has_failed_on(need, *id) && has_memory_for(worker, need) &&
         can_run(worker, need, lease_now)) {
       return id;
     }
   }
-  std::erase_if(candidates,
-                [&](const WorkerId* id) { return can_run(workers_.at(*id), need, lease_now); });
+  std::erase_if(candidates, [&](const WorkerId* id) {
+    const Entry& entry = *workers_.find(*id);
+    return can_run(entry.second, need, lease_now) && is_least_doubted(entry, need, lease_now);
+  });
   return nullptr;
 }
 

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -69,6 +70,10 @@ struct Need {
   base::Duration waited{0};               // The time that the task has waited for a slot.
   const WorkerId* passed_over = nullptr;  // Another worker is preferred, even one without the key.
   bool may_probe = false;  // The task may lose time to show whether a worker has recovered.
+  // The workers that the task has failed on, or was lost on. After one of these, it waits for a
+  // reliable worker. With `must_move`, it also waits for one that is not among them.
+  std::span<const WorkerId> failed_on = {};
+  bool must_move = false;
 };
 // The value of extra_memory_bytes for a task that must have a worker to itself.
 inline constexpr std::uint64_t kAllMemory = std::uint64_t{1} << 50;
@@ -88,8 +93,8 @@ class Workers {
   void restore(const WorkerRecords& records, LeaseTime lease_now, base::Time now);
   // Returns the records of all workers that are alive or quarantined.
   [[nodiscard]] WorkerRecords records() const;
-  // Returns false if the table is full. A rejoining worker keeps its record, suspensions and
-  // counts, and its vitals unless it has restarted.
+  // Returns false if the table is full. A rejoining worker keeps its record, suspensions, counts
+  // and reliability, and its other vitals unless it has restarted.
   bool join(const WorkerJoined& event, LeaseTime lease_now, base::Time now);
   // Returns null if the worker is unknown.
   KnownWorker* find(const WorkerId& id);
@@ -106,6 +111,8 @@ class Workers {
   // Records that a task has taken the worker this long. If that is short, it gets tasks ahead.
   void note_duration(const WorkerId& id, base::Duration duration, LeaseTime lease_now);
   void end_short_tasks(const WorkerId& id);
+  // Forgets the faults of all workers that this task may have caused.
+  void excuse(const TaskId& cause);
   // Ends the worker's lease.
   void lose(const WorkerId& id);
   // Returns whether this worker may be quarantined. The first one always may. Further ones may
@@ -120,7 +127,7 @@ class Workers {
 
   using Reserved = std::set<const KnownWorker*>;
   // Returns the best worker with a free slot and enough free memory, or null if there is none. A
-  // slow or stalled worker is chosen only if that helps the task, or as a probe.
+  // slow, stalled or unreliable worker is chosen only if that helps the task, or as a probe.
   [[nodiscard]] const WorkerId* choose(const Need& need, const Reserved& reserved,
                                        LeaseTime lease_now) const;
   // Returns when the first worker with room for a task ahead needs its claim, at least `lease_now`.
@@ -134,6 +141,8 @@ class Workers {
                                              LeaseTime lease_now) const;
   // Returns whether a worker other than `need.previous_worker` can run the task, and does not hang.
   [[nodiscard]] bool has_substitute(const Need& need, LeaseTime lease_now) const;
+  // Returns whether a worker that is not in `need.failed_on` is expected to run the task in time.
+  [[nodiscard]] bool has_untried(const Need& need, LeaseTime lease_now) const;
   // Reserves a worker for a task that waits for memory: of those that could run it and are not in
   // `spared`, the one with the most free memory. Otherwise smaller tasks would take all memory as
   // it becomes free.
@@ -171,6 +180,12 @@ class Workers {
   // Returns whether the worker could take the task, now or once its other tasks have ended.
   [[nodiscard]] bool can_run(const KnownWorker& worker, const Need& need,
                              LeaseTime lease_now) const;
+  // Like can_run(), but also true for a worker that is away for a moment, and false for one that
+  // no task should wait for.
+  [[nodiscard]] bool is_worth_waiting_for(const KnownWorker& worker, const Need& need,
+                                          LeaseTime lease_now) const;
+  [[nodiscard]] bool is_least_doubted(const Entry& entry, const Need& need,
+                                      LeaseTime lease_now) const;
   [[nodiscard]] bool helps(const Entry& entry, const Need& need, LeaseTime lease_now) const;
   [[nodiscard]] bool takes_tasks_ahead(const KnownWorker& worker, LeaseTime lease_now) const;
   [[nodiscard]] bool is_due_for_probe(const KnownWorker& worker, LeaseTime lease_now) const;

@@ -35,6 +35,7 @@ ordered_json vitals_json(const ClusterState::Vitals& vitals) {
                       {"failed", vitals.failed},
                       {"declined", vitals.declined},
                       {"stalled", vitals.stalled}}},
+                    {"recent_faults", vitals.faults},
                     {"keys_in_memory", vitals.keys_in_memory},
                     {"last_heard_at", base::to_rfc3339(vitals.last_heard)}};
   if (vitals.relative_speed)
@@ -59,6 +60,7 @@ ordered_json problems_json(const NetworkState& state) {
                     {"severity", name_of(problem.severity)},
                     {"message", problem.message},
                     {"advice", problem.advice}});
+    if (!problem.workers.empty()) json.back()["workers"] = problem.workers;
   }
   return json;
 }

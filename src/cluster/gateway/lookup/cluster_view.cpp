@@ -15,7 +15,7 @@ const char* name_of(WorkerState state) {
 }
 
 const char* name_of(WorkerCondition condition) {
-  constexpr std::array kNames{"healthy", "slow", "declining", "stalled"};
+  constexpr std::array kNames{"healthy", "slow", "declining", "stalled", "unreliable"};
   return kNames.at(static_cast<std::size_t>(condition));
 }
 

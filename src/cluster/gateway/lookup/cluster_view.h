@@ -14,7 +14,7 @@ namespace zkp::cluster::gateway {
 enum class CoordinatorRole { leader, follower, candidate, unreachable };
 // Only a leader knows the states of workers.
 enum class WorkerState { active, suspect, draining, quarantined, dead, unknown };
-enum class WorkerCondition { healthy, slow, declining, stalled };
+enum class WorkerCondition { healthy, slow, declining, stalled, unreliable };
 
 // The names are the same in the HTTP API and in the replies of coordinators.
 const char* name_of(CoordinatorRole role);
@@ -48,6 +48,7 @@ struct ClusterState {
     std::uint64_t completed = 0, failed = 0, declined = 0, stalled = 0;
     std::uint64_t keys_in_memory = 0;
     base::Time last_heard{};
+    std::uint64_t faults = 0;  // Its crashes, freezes and similar faults in the last 15 minutes.
   };
   struct Worker {
     std::string id;

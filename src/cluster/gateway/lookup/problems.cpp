@@ -31,6 +31,11 @@ bool is_lost(const Worker& worker) {
              : worker.state == WorkerState::dead && !worker.draining;
 }
 
+bool is_unreliable(const Worker& worker) {
+  const bool has_left = worker.state == WorkerState::dead && worker.draining;
+  return !has_left && worker.vitals && worker.vitals->condition == WorkerCondition::unreliable;
+}
+
 // --- Coordinators -------------------------------------------------------------------------------
 
 Problem no_leader(const ClusterState& cluster) {
@@ -127,26 +132,32 @@ std::string symptoms_of(const ClusterState::Vitals& vitals) {
 void check_condition(const std::string& id, const ClusterState::Vitals& vitals,
                      Problems& problems) {
   if (vitals.condition == WorkerCondition::stalled) {
-    problems.push_back({"worker_stalled", Severity::warning,
+    problems.push_back({"worker_stalled",
+                        Severity::warning,
                         fmt::format("{} answers, but its work or its disk has stalled.{} Other "
                                     "workers get its tasks if they can run them.",
                                     id, symptoms_of(vitals)),
                         "Check its disk, and its connections to the coordinators and the object "
-                        "storage. Then restart it."});
+                        "storage. Then restart it.",
+                        {id}});
   } else if (vitals.condition == WorkerCondition::slow) {
     problems.push_back(
-        {"worker_slow", Severity::warning,
+        {"worker_slow",
+         Severity::warning,
          fmt::format("{} is slow.{} It gets tasks only if the faster workers are busy.", id,
                      symptoms_of(vitals)),
          "Look for a busy or throttled processor, a slow disk or a slow network on its machine. If "
-         "that is just a smaller machine, nothing needs to be done."});
+         "that is just a smaller machine, nothing needs to be done.",
+         {id}});
   } else if (vitals.condition == WorkerCondition::declining) {
     problems.push_back(
-        {"worker_declining", Severity::warning,
+        {"worker_declining",
+         Severity::warning,
          fmt::format(
              "{} keeps declining tasks, {} times so far. They wait, or go to other workers.", id,
              vitals.declined),
-         "Search its log for `The attempt failed`. It lacks disk space, object storage or a key."});
+         "Search its log for `The attempt failed`. It lacks disk space, object storage or a key.",
+         {id}});
   }
 }
 
@@ -176,18 +187,36 @@ void check_workers(const NetworkState& state, Problems& problems) {
   for (const Worker& worker : workers) {
     if (worker.state == WorkerState::quarantined) {
       problems.push_back(
-          {"worker_quarantined", Severity::warning,
+          {"worker_quarantined",
+           Severity::warning,
            fmt::format("{} gets no tasks, because it sent wrong results{}.", worker.id,
                        worker.quarantine_reason ? ": " + *worker.quarantine_reason : ""),
            fmt::format("Look for a faulty version, a damaged key or faulty memory on its machine. "
                        "Then run `zkp worker release {}`.",
-                       worker.id)});
+                       worker.id),
+           {worker.id}});
+    } else if (is_unreliable(worker)) {
+      problems.push_back(
+          {"worker_unreliable",
+           Severity::warning,
+           fmt::format(
+               "{} has crashed, frozen, lost its connection or failed good tasks {} times in "
+               "the last 15 minutes. Other workers get its tasks if they can run them.",
+               worker.id, worker.vitals->faults),
+           fmt::format(
+               "Look into its log and the kernel's log on its machine, and check its memory "
+               "and its network. After the repair, `zkp worker release {}` gives it tasks "
+               "again at once.",
+               worker.id),
+           {worker.id}});
     } else if (is_lost(worker)) {
       problems.push_back(
-          {"worker_suspect", Severity::warning,
+          {"worker_suspect",
+           Severity::warning,
            fmt::format("{} does not answer. Other workers get its tasks.", worker.id),
            "Check that it runs, and that it reaches the coordinators. Its log says why it is not "
-           "connected."});
+           "connected.",
+           {worker.id}});
     } else if (worker.vitals && worker.state != WorkerState::dead) {
       check_condition(worker.id, *worker.vitals, problems);
     }
@@ -217,7 +246,10 @@ void check_storage(const ClusterState& cluster, Problems& problems) {
   }
   causes.resize(std::min(causes.size(), kMaxNamed));
   for (const std::string& cause : causes) {
-    std::vector<std::string> who(programs[cause].begin(), programs[cause].end());
+    std::vector<std::string> who(programs[cause].begin(), programs[cause].end()), workers;
+    for (const Worker& worker : cluster.workers) {
+      if (programs[cause].contains(worker.id)) workers.push_back(worker.id);
+    }
     if (const std::size_t all = who.size(); all > kMaxNamed) {
       who.resize(kMaxNamed);
       who.push_back(fmt::format("{} others", all - kMaxNamed));
@@ -226,7 +258,8 @@ void check_storage(const ClusterState& cluster, Problems& problems) {
         {"storage_unable", Severity::error,
          fmt::format("{} could not use the {}.", fmt::join(who, ", "), cause),
          "Check the storage, and the settings --s3-* of these programs. `zkp storage check` finds "
-         "missing and damaged objects. Tasks wait meanwhile."});
+         "missing and damaged objects. Tasks wait meanwhile.",
+         std::move(workers)});
   }
 }
 
@@ -256,7 +289,8 @@ void check_needs(const NetworkState& state, Problems& problems) {
            "each worker. The task waits until its deadline."});
     } else if (wanted_bytes > largest->memory_bytes) {
       problems.push_back(
-          {"task_needs_more_memory", Severity::error,
+          {"task_needs_more_memory",
+           Severity::error,
            fmt::format(
                "A waiting task needs more memory than any connected worker for {} has: the proof "
                "needs {}, and the largest worker, {}, has {}.",
@@ -264,7 +298,8 @@ void check_needs(const NetworkState& state, Problems& problems) {
            fmt::format(
                "Start a worker on a machine with more than {} of memory. A worker uses as much as "
                "its setting --memory-mib allows. The task waits for it until its deadline.",
-               size_text(wanted_bytes))});
+               size_text(wanted_bytes)),
+           {largest->id}});
     }
   }
 }
@@ -291,8 +326,10 @@ void check_versions(const NetworkState& state, Problems& problems) {
   for (const auto& coordinator : state.cluster.coordinators) {
     if (coordinator.version) programs[*coordinator.version].push_back(coordinator.id);
   }
+  std::vector<std::string> workers;
   for (const Worker& worker : state.cluster.workers) {
     if (worker.state != WorkerState::dead && worker.version) {
+      workers.push_back(worker.id);
       programs[*worker.version].push_back(worker.id);
     }
   }
@@ -303,7 +340,7 @@ void check_versions(const NetworkState& state, Problems& problems) {
   }
   problems.push_back({"versions_differ", Severity::warning,
                       fmt::format("The programs have more than two versions: {}.", list),
-                      "Upgrade the older programs."});
+                      "Upgrade the older programs.", std::move(workers)});
 }
 
 // Returns whether all other clocks agree that this gateway's clock is wrong.

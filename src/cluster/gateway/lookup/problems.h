@@ -21,6 +21,7 @@ struct Problem {
   Severity severity;
   std::string message;
   std::string advice;
+  std::vector<std::string> workers = {};  // The ids of the workers that it is about.
 };
 const char* name_of(Problem::Severity severity);
 

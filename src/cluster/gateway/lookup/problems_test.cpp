@@ -161,6 +161,13 @@ TEST_F(ProblemsTest, AWorkerAnswersButIsUnwell) {
   worker(1).vitals = {.condition = WorkerCondition::slow, .relative_speed = 0.125};
   EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning worker_slow: worker-2"),
                                             HasSubstr("8.0 times as long"))));
+  for (const WorkerState state : {WorkerState::active, WorkerState::suspect, WorkerState::dead}) {
+    worker(1).vitals = {.condition = WorkerCondition::unreliable, .faults = 3};
+    worker(1).state = state;
+    EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning worker_unreliable: worker-2"),
+                                              HasSubstr("3 times"))));
+  }
+  worker(1).state = WorkerState::active;
   worker(1).vitals = {.condition = WorkerCondition::declining, .declined = 7};
   EXPECT_THAT(problems(), ElementsAre(AllOf(HasSubstr("warning worker_declining: worker-2"),
                                             HasSubstr("7 times"))));

@@ -44,7 +44,7 @@ std::optional<std::string> unless_empty(const std::string& text) {
 }
 
 std::optional<ClusterState::Vitals> read_vitals(const zkp::v1::WorkerVitals& vitals) {
-  const auto condition = enumerator_named(vitals.condition(), WorkerCondition::stalled);
+  const auto condition = enumerator_named(vitals.condition(), WorkerCondition::unreliable);
   if (!condition) return std::nullopt;
   const double speed = vitals.relative_speed();
   return ClusterState::Vitals{.condition = *condition,
@@ -55,7 +55,8 @@ std::optional<ClusterState::Vitals> read_vitals(const zkp::v1::WorkerVitals& vit
                               .declined = vitals.declined(),
                               .stalled = vitals.stalled(),
                               .keys_in_memory = vitals.keys_in_memory(),
-                              .last_heard = base::from_unix_ms(vitals.last_heard_unix_ms())};
+                              .last_heard = base::from_unix_ms(vitals.last_heard_unix_ms()),
+                              .faults = vitals.faults()};
 }
 
 }  // namespace

@@ -24,16 +24,18 @@ base::Status save_task(DbConnection& connection, const task::Task& task) {
     failure_code = name_of(task.failure->code);
     failure_message = task.failure->message;
   }
+  std::string failed_on;
+  for (const task::WorkerId& worker : task.failed_on) failed_on += worker.value + " ";
   return connection.run(
       "UPDATE tasks SET status = ?, attempt = ?, failures = ?, losses = ?, worker_id = ?, "
       "progress = ?, memory_floor_bytes = ?, input_bytes = ?, not_before = ?, assigned_at = ?, "
       "started_at = ?, finished_at = ?, proof_json = ?, public_signals_json = ?, receipt = ?, "
       "circuit_digest = ?, key_digest = ?, timing = ?, witness_time_varies = ?, "
-      "failure_code = ?, failure_message = ? WHERE id = ?",
+      "failure_code = ?, failure_message = ?, failed_on = ? WHERE id = ?",
       name_of(task.status), task.attempt.value, task.failures, task.losses, task.worker.value,
       task.progress, task.memory_floor_bytes, task.input_bytes, task.not_before, task.assigned_at,
       task.started_at, task.finished_at, proof, signals, receipt, task.circuit_digest,
-      task.key_digest, timing, task.witness_time_varies, failure_code, failure_message,
+      task.key_digest, timing, task.witness_time_varies, failure_code, failure_message, failed_on,
       task.id.to_string());
 }
 

@@ -1,0 +1,2 @@
+-- The workers that a task has failed on (src/cluster/task/task.h). A space follows each id.
+ALTER TABLE tasks ADD COLUMN failed_on TEXT NOT NULL DEFAULT '';
