@@ -338,10 +338,17 @@ paths:
         ended) and `data` (the task with its result, without `history`). Tasks arrive at least once, in any order.
 
         Without a status 2xx within 15 s, a delivery is repeated after about 5 s, 30 s, 5 minutes, 30 minutes, 2, 5 and
-        10 hours, and then daily until its task is deleted. Retry-After is obeyed, redirects are not followed, and 410
-        disables the webhook.
+        10 hours, and then daily until its task is deleted. Each task has its own schedule, so one that is refused delays
+        no other. A receiver that seems to be down is also probed every 30 s, and gets all waiting tasks once it is back.
+        Retry-After is obeyed, redirects are not followed, and 410 disables the webhook.
 
-        403: the operator has not allowed the URL (--webhook-destinations). 409: the project has 10 webhooks.
+        403: the operator has not allowed the URL (--webhook-destinations). 409: the project has 10 webhooks, or the
+        Idempotency-Key was used for another webhook.
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: A repetition with the same key returns the same webhook, for as long as that exists
+          schema: {type: string, minLength: 1, maxLength: 255}
       requestBody:
         required: true
         content:
@@ -393,8 +400,14 @@ paths:
       security: [{apiKey: [admin]}]
       summary: Replace the secret of a webhook
       description: For 24 hours, deliveries also have a signature with the previous secret.
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: A repetition with the same key does not replace the secret again
+          schema: {type: string, minLength: 1, maxLength: 255}
       responses:
         "200": {$ref: "#/components/responses/WebhookWithSecret"}
+        "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
   /api/v1/webhooks/{webhook_id}/resume:
     parameters:
@@ -402,7 +415,7 @@ paths:
     post:
       operationId: resumeWebhook
       security: [{apiKey: [admin]}]
-      summary: Enable a webhook again, and repeat its failed deliveries now
+      summary: Enable a webhook again, also after a restore, and repeat its failed deliveries now
       responses:
         "200": {$ref: "#/components/responses/Webhook"}
         "404": {$ref: "#/components/responses/Problem"}
@@ -1576,7 +1589,9 @@ components:
         application/json:
           schema: {$ref: "#/components/schemas/Webhook"}
     WebhookWithSecret:
-      description: The webhook with its new secret, which no other response contains
+      description: >-
+        The webhook with its new secret, which no other response contains. A repetition of the request lacks the secret
+        after an hour, or once the secret has been replaced
       headers:
         Cache-Control: {description: no-store, schema: {type: string}}
       content:
@@ -1585,7 +1600,6 @@ components:
             allOf:
               - $ref: "#/components/schemas/Webhook"
               - type: object
-                required: [secret]
                 properties:
                   secret: {type: string, pattern: "^whsec_[A-Za-z0-9+/]{43}=$"}
     NotModified:
@@ -1693,10 +1707,11 @@ components:
         labels: {$ref: "#/components/schemas/Labels"}
         state:
           description: >-
-            failing: the latest delivery has failed. In the last three states, nothing is sent.
+            failing: the latest delivery has failed. In the last four states, nothing is sent.
             disabled: the receiver has answered 410. not_allowed: the operator no longer allows the URL.
-            needs_new_secret: the operator has replaced the gateways' key, so rotate the secret
-          enum: [active, failing, disabled, not_allowed, needs_new_secret]
+            needs_new_secret: the operator has replaced the gateways' key, so rotate the secret.
+            restored: the database was restored from a dump, so check the webhook and resume it
+          enum: [active, failing, disabled, not_allowed, needs_new_secret, restored]
         backlog:
           description: The tasks that are not delivered yet, with those that the filters have yet to leave out
           type: integer
@@ -2304,6 +2319,8 @@ components:
                   - task_needs_proof_system
                   - task_needs_more_memory
                   - circuit_failed
+                  - webhook_failing
+                  - webhook_stopped
                   - versions_differ
                   - coordinator_unreachable
                   - coordinator_without_vote

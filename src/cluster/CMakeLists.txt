@@ -83,9 +83,9 @@ zkp_module(cluster/gateway/tasks
   DEPS cluster/gateway/uploads cluster/gateway/lookup
   TEST_DEPS cluster/proofs/checking cluster/store/memory)
 zkp_module(cluster/gateway/circuits DEPS cluster/gateway/tasks)
-zkp_module(cluster/gateway/cluster DEPS cluster/gateway/tasks)
-zkp_module(cluster/gateway/results DEPS cluster/gateway/tasks)
 zkp_module(cluster/gateway/webhooks DEPS cluster/gateway/tasks io/curl)
+zkp_module(cluster/gateway/cluster DEPS cluster/gateway/webhooks)
+zkp_module(cluster/gateway/results DEPS cluster/gateway/tasks)
 zkp_module(cluster/gateway
   DEPS cluster/gateway/circuits cluster/gateway/cluster cluster/gateway/results cluster/gateway/webhooks
   TEST_DEPS cluster/proofs/checking cluster/store/memory)

@@ -49,9 +49,12 @@ def test_a_webhook_is_added_rotated_resumed_and_removed(zkp, receiver):
     webhook = added["webhook_id"]
     assert (added["circuit_type"], added["event_types"], added["labels"]) == ("test", ["task.completed"], {"shop": "7"})
 
+    assert json.loads(zkp("webhooks", "add", *filters, receiver.url, "--json")) == added
+
     zkp("proof", "submit", "test", "--public", "1", "--label", "shop=7")
     wait_until("the answer 410 has disabled the webhook", lambda: "disabled" in zkp("webhooks", "list"))
-    wait_until("the log says so", lambda: f"{webhook} of project default was disabled" in zkp.log.read_text())
+    wait_until("the log says so", lambda: f"Project default: The webhook {webhook} was disabled" in zkp.log.read_text())
+    assert "#webhook_stopped" in zkp("doctor")
     row = zkp("webhooks", "list").splitlines()[1]
     assert row.split()[:8] == [webhook, receiver.url, "task.completed", "test", "shop=7", "disabled", "0", "1"]
     assert "410" in row.split(" UTC: ")[1]

@@ -194,6 +194,18 @@ def a_worker_lacks_the_key_of_inputs(cluster):
 
 
 @contextlib.contextmanager
+def a_receiver_refuses(cluster):
+    """It answers 500 for one task."""
+    cluster.receiver.status = 500
+    try:
+        cluster.api().submit({"circuit_type": "test", "public_inputs": ["7"], "labels": {"hook": "yes"}})
+        yield
+    finally:
+        cluster.receiver.status = 200
+        cluster.api().call("POST", f"/api/v1/webhooks/{cluster.receiver.webhook}/resume", b"")
+
+
+@contextlib.contextmanager
 def a_disk_is_nearly_full(cluster):
     """The data folder of a worker is on a small disk of its own."""
     if os.geteuid() != 0:
@@ -256,6 +268,7 @@ FAULTS = {
     "ZkpWorkerStalled": lambda cluster: slow_disk(cluster, "worker-1", FOREVER_S),
     "ZkpWorkerSlow": lambda cluster: slow_disk(cluster, "worker-1", 1.5),
     "ZkpWorkerDeclining": a_worker_lacks_the_key_of_inputs,
+    "ZkpWebhookFailing": a_receiver_refuses,
     "ZkpDiskNearlyFull": a_disk_is_nearly_full,
     "ZkpCertificateExpires": a_certificate_expires,
 }

@@ -9,18 +9,30 @@ import pytest
 import yaml
 from alert_faults import FAULTS, prove
 from harness import TOP, dev, repeatedly, run, wait_until
+from harness.server import Handler, Server
 from prometheus import FILES, Prometheus
 
 RULES = yaml.safe_load((FILES / "alerts.yaml").read_text())["groups"][0]["rules"]
 ALERTS = {rule["alert"]: rule for rule in RULES if "alert" in rule}
 
 
+class Receiver(Handler):
+    def do_POST(self):
+        self.read_body()
+        self.answer(self.server.status)
+
+
 @pytest.fixture(scope="module")
 def watched(module_cluster):
-    """A cluster that has made a proof."""
+    """A cluster that has made a proof, and has a webhook."""
     module_cluster("proxies")
-    assert prove(module_cluster.up(ZKP_POOLS="small=1024,large=4096")) == 200
-    return module_cluster
+    with Server(Receiver) as receiver:
+        module_cluster.receiver, receiver.status = receiver, 200
+        api = module_cluster.up(ZKP_POOLS="small=1024,large=4096", ZKP_WEBHOOK_DESTINATIONS=receiver.url)
+        body = {"url": f"{receiver.url}/hook", "labels": {"hook": "yes"}}
+        receiver.webhook = api.call("POST", "/api/v1/webhooks", json.dumps(body).encode())["webhook_id"]
+        assert prove(api) == 200
+        yield module_cluster
 
 
 @pytest.fixture(scope="module")

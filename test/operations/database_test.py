@@ -1,9 +1,11 @@
 """Backups, large tables, poolers and connection strings."""
 
+import json
 import shutil
 
 from harness import COORDINATORS, TOP, Service, attempt, wait_until
 from harness.operated import AS_POSTGRES, TINY, ZKP, Operated, vote
+from harness.server import Handler, Server
 
 # Tasks from an hour ago, the finished ones first.
 FILL = """
@@ -16,6 +18,13 @@ VACUUM ANALYZE"""
 ROWS_READ = """
 SELECT (SELECT sum(seq_tup_read) FROM pg_stat_user_tables WHERE relname ~ 'tasks')
      + (SELECT sum(idx_tup_read) FROM pg_stat_user_indexes WHERE relname ~ 'tasks')"""
+
+
+class Receiver(Handler):
+    def do_POST(self):
+        self.read_body()
+        self.server.paths.append(self.path)
+        self.answer(200)
 
 
 class Backups(Operated):
@@ -44,6 +53,30 @@ class Backups(Operated):
         self.waits_for(task, "declined")
         shutil.rmtree(self.cluster.folder / "worker-1/first-keys")
         self.completes(task)
+
+    def test_after_a_restore_a_webhook_waits_until_it_is_resumed(self):
+        receiver = self.enterContext(Server(Receiver))
+        receiver.paths = []
+        self.up(ZKP_WEBHOOK_DESTINATIONS=receiver.url)
+        self.completes(self.accepted())
+
+        def add(name):
+            return json.loads(self.zkp_ok(self.api, "webhooks", "add", f"{receiver.url}/{name}", "--json"))["webhook_id"]
+
+        kept, removed = add("kept"), add("removed")
+        dump = self.cluster.dump()
+        self.zkp_ok(self.api, "webhooks", "remove", removed)
+        self.each("stop", "api-gateway", *COORDINATORS)
+        self.restore(dump)
+        self.up()
+        add("new")
+        self.completes(self.accepted())
+        wait_until("the new webhook delivers", lambda: receiver.paths)
+        self.assertEqual(self.problems(), ["database_restored", "webhook_stopped", "webhook_stopped"])
+        self.zkp_ok(self.api, "webhooks", "resume", kept)
+        wait_until("the resumed webhook delivers", lambda: len(receiver.paths) > 1)
+        self.assertEqual(receiver.paths, ["/new", "/kept"])
+        self.assertEqual(self.api.get(f"/api/v1/webhooks/{removed}")["state"], "restored")
 
     def test_a_name_that_a_restore_has_lost_can_have_another_circuit(self):
         self.up()

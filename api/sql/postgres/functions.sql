@@ -1401,6 +1401,11 @@ CREATE OR REPLACE FUNCTION note_restore() RETURNS timestamptz LANGUAGE sql AS $$
   SELECT restored_at FROM origin;
 $$;
 
+-- This is note_restore() without a write. A restore that has not been noted yet has the time 'infinity'.
+CREATE OR REPLACE FUNCTION last_restore() RETURNS timestamptz LANGUAGE sql STABLE AS $$
+  SELECT CASE WHEN table_oid <> tableoid OR written_by <> xmin THEN 'infinity' ELSE restored_at END FROM origin
+$$;
+
 -- Returns the name for the bucket's marker. A copy from a dump or a template shares the part before the slash with its original.
 CREATE OR REPLACE FUNCTION bucket_owner() RETURNS text LANGUAGE sql AS $$
   SELECT id || '/' || md5(concat_ws(' ', (SELECT oid FROM pg_database WHERE datname = current_database()),
@@ -1538,6 +1543,43 @@ CREATE OR REPLACE FUNCTION has_room_for_webhook(of_project text, max_webhooks bi
 BEGIN
   PERFORM pg_advisory_xact_lock(7222, hashtext(of_project));
   RETURN (SELECT count(*) FROM webhooks w WHERE w.project = of_project) < max_webhooks;
+END $$;
+
+-- WebhookStore::update(). The first fifteen arrays have an element for each webhook, and the others one for each retry. A retry
+-- without a time is deleted. Two gateways may want the same webhooks, so the rows are locked in order.
+CREATE OR REPLACE FUNCTION update_webhooks(ids text[], revisions bigint[], holders text[], positions bigint[],
+  retry_counts bigint[], delivered_counts bigint[], expired_counts bigint[], failure_counts bigint[], failing boolean[],
+  disabled boolean[], pauses timestamptz[], delivery_times timestamptz[], error_times timestamptz[], errors text[],
+  all_due_times timestamptz[], retry_webhooks text[], retry_tasks uuid[], retry_failures bigint[], retry_times timestamptz[])
+RETURNS SETOF text LANGUAGE plpgsql
+SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
+DECLARE
+  applied text[];
+BEGIN
+  PERFORM FROM webhooks w WHERE w.id = ANY (ids) ORDER BY w.id FOR NO KEY UPDATE;
+  WITH updated AS (
+    UPDATE webhooks w SET revision = w.revision + 1,
+      (holder, stream_position, retries, delivered, expired, failures_in_a_row, is_failing, is_disabled, paused_until,
+       last_delivered_at, last_error_at, last_error) =
+      (holders[n], positions[n], retry_counts[n], delivered_counts[n], expired_counts[n], failure_counts[n], failing[n],
+       disabled[n], pauses[n], delivery_times[n], error_times[n], u.error)
+    FROM unnest(ids, errors) WITH ORDINALITY u (id, error, n) WHERE w.id = u.id AND w.revision = revisions[n] RETURNING w.id)
+  SELECT array_agg(id) INTO applied FROM updated;
+  WITH changes AS (
+    SELECT * FROM unnest(retry_webhooks, retry_tasks, retry_failures, retry_times) r (webhook, task, failures, due_at)
+    WHERE r.webhook IN (SELECT unnest(applied))
+  ), done AS (
+    DELETE FROM webhook_retries WHERE ctid = ANY (ARRAY(
+      SELECT (SELECT r.ctid FROM webhook_retries r WHERE r.webhook_id = c.webhook AND r.task_id = c.task)
+      FROM changes c WHERE c.due_at IS NULL))
+  )
+  INSERT INTO webhook_retries SELECT * FROM changes WHERE due_at IS NOT NULL
+  ON CONFLICT (webhook_id, task_id) DO UPDATE SET failures = excluded.failures, due_at = excluded.due_at;
+  FOR i IN 1 .. cardinality(ids) LOOP
+    CONTINUE WHEN all_due_times[i] IS NULL OR (ids[i] = ANY (applied)) IS NOT TRUE;
+    UPDATE webhook_retries SET due_at = all_due_times[i] WHERE webhook_id = ids[i] AND due_at > all_due_times[i];
+  END LOOP;
+  RETURN QUERY SELECT unnest(applied);
 END $$;
 
 -- Deletes the oldest tasks that have ended and are counted, their labels, and the chunks of the stream whose tasks are all

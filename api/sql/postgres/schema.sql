@@ -200,5 +200,5 @@ CREATE TABLE webhooks (id text COLLATE "C" NOT NULL, project text NOT NULL, url 
   retries bigint NOT NULL DEFAULT 0, delivered bigint NOT NULL DEFAULT 0, expired bigint NOT NULL DEFAULT 0,
   failures_in_a_row bigint NOT NULL DEFAULT 0, is_failing boolean NOT NULL DEFAULT false,
   is_disabled boolean NOT NULL DEFAULT false, paused_until timestamptz NOT NULL DEFAULT '1970-01-01 00:00:00+00'::timestamptz,
-  last_delivered_at timestamptz, last_error_at timestamptz, last_error text NOT NULL DEFAULT '',
+  last_delivered_at timestamptz, last_error_at timestamptz, last_error text NOT NULL DEFAULT '', known_restore timestamptz,
   PRIMARY KEY (id)) WITH (fillfactor=50);

@@ -125,8 +125,9 @@ class HttpGateway final : public Gateway {
             {options.heartbeat, options.max_stream_time},
             {deps.store, {directory_, retention_}, lanes_, stream_watch_, access_, event_streams_}),
         webhook_signer_(deps.fingerprints),
-        webhooks_(
-            {deps.store, options_.webhooks.destinations, webhook_signer_, deps.clock, deps.random}),
+        webhook_health_(options_.webhooks.destinations, webhook_signer_, deps.clock),
+        webhooks_({deps.store, options_.webhooks.destinations, webhook_signer_, webhook_health_,
+                   deps.clock, deps.random}),
         circuits_(directory_, deps.store, deps.checker),
         file_sizes_(deps.artifacts),
         deletions_({deps.store, deps.artifacts, directory_, file_sizes_, pins_, deps.clock}),
@@ -135,7 +136,7 @@ class HttpGateway final : public Gateway {
             {options.max_pending, options.version,
              options.certificate ? std::optional(options.certificate->certificate) : std::nullopt,
              !options.pools.empty(), options.is_open},
-            {deps.store, deps.cluster, submissions_, deps.clock}),
+            {deps.store, deps.cluster, submissions_, webhooks_, deps.clock}),
         statistics_(options.reuse_statistics, deps.store.tasks(), deps.clock),
         registrations_({options.upload_folder, options.max_body_bytes, options.max_circuit_bytes},
                        {access_, directory_, registry_, uploads_, lanes_}) {}
@@ -181,9 +182,14 @@ class HttpGateway final : public Gateway {
     }
     ZKP_TRY(auto poster, io::curl::Poster::start());
     dispatcher_.emplace(options_.webhooks,
-                        WebhookBacklog::Dependencies{
-                            deps_.store, {directory_, retention_}, deps_.clock, deps_.random},
-                        webhook_signer_, std::move(poster));
+                        WebhookDispatcher::Dependencies{deps_.store,
+                                                        {directory_, retention_},
+                                                        webhook_signer_,
+                                                        webhook_health_,
+                                                        server_->memory(),
+                                                        deps_.clock,
+                                                        deps_.random},
+                        std::move(poster));
     return {};
   }
 
@@ -491,6 +497,7 @@ class HttpGateway final : public Gateway {
     if (const auto counts = deps_.store.tasks().counts(); counts.ok()) {
       add_counts(*counts, metrics);
       (void)usage_.add_metrics(std::nullopt, metrics);
+      (void)webhooks_.add_metrics(std::nullopt, metrics);
       add_pools(metrics);
     }
     if (options_.more_metrics) metrics.add(options_.more_metrics().families());
@@ -500,6 +507,7 @@ class HttpGateway final : public Gateway {
   Reply metrics_of(const statement::ProjectId& project) {
     status::Metrics metrics;
     ZKP_CHECK(usage_.add_metrics(project, metrics));
+    ZKP_CHECK(webhooks_.add_metrics(project, metrics));
     return metrics_reply(metrics);
   }
 
@@ -558,6 +566,7 @@ class HttpGateway final : public Gateway {
   BatchWait batch_wait_;
   ResultHandler results_;
   WebhookSigner webhook_signer_;
+  WebhookHealth webhook_health_;
   WebhookHandler webhooks_;
   std::optional<WebhookDispatcher> dispatcher_;
   CircuitHandler circuits_;

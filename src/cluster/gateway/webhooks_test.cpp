@@ -186,18 +186,22 @@ TEST(WebhookRetryTest, DelaysGrowToADayWithJitter) {
 
 TEST(WebhookRetryTest, OnlyNewTasksShowThatAReceiverIsDown) {
   const base::Time now = base::from_unix_ms(1'800'000'000'000);
-  store::WebhookProgress progress;
+  store::WebhookProgress progress{.retries = 1};
   for (int i = 0; i < 10; ++i) note_answer(progress, {503}, false, now);
   for (int i = 0; i < 10; ++i) note_answer(progress, {500}, true, now);
+  EXPECT_FALSE(is_probe_due(progress, now + 1h));
+  for (int i = 0; i < 10; ++i) note_answer(progress, {.failure = "caf\xe9"}, true, now);
+  EXPECT_EQ(progress.last_error, "no answer: caf?");
   EXPECT_TRUE(may_send(progress, now));
-  for (int i = 0; i < 10; ++i) note_answer(progress, {}, true, now);
-  EXPECT_TRUE(is_receiver_down(progress));
+  EXPECT_FALSE(is_probe_due(progress, now + 29s));
+  EXPECT_TRUE(is_probe_due(progress, now + 30s));
+  note_answer(progress, {429}, true, now);
   EXPECT_EQ(progress.paused_until, now + 1s);
   EXPECT_TRUE(may_send(progress, now - std::chrono::days(365)));
-  for (int i = 0; i < 100; ++i) note_answer(progress, {}, false, progress.paused_until);
-  EXPECT_EQ(progress.paused_until, *progress.last_error_at + 30s);
-  note_answer(progress, {204}, true, progress.paused_until);
-  EXPECT_FALSE(is_receiver_down(progress));
+  note_answer(progress, {204}, true, now);
+  for (int i = 0; i < 10; ++i) note_answer(progress, {502}, true, now);
+  EXPECT_FALSE(would_end_outage(progress, now + 59s)) << "it refuses only some tasks";
+  EXPECT_TRUE(would_end_outage(progress, now + 60s));
 }
 
 TEST_F(WebhooksTest, DeliversLaterTasksWithTheirResultsAndSignatures) {
@@ -286,6 +290,98 @@ TEST_F(WebhooksTest, ARefusedTaskIsRepeatedAndHoldsUpNoOther) {
   EXPECT_EQ(receiver_.await(103).id, refused);
   EXPECT_TRUE(reaches("backlog", 0));
   EXPECT_EQ(state()["state"], "active");
+}
+
+// The clock stands still, so no pause would ever end.
+TEST_F(WebhooksTest, ManyTasksThatMeetAProxysErrorHoldUpNoOtherAndAreAProblem) {
+  const std::string id = create()["webhook_id"];
+  receiver_.answer([](const Delivery& delivery) {
+    return http::Response{
+        .status = json::parse(delivery.body)["data"]["circuit_type"] == "test" ? 502 : 200};
+  });
+  end_task();
+  receiver_.await(1);
+  for (int i = 0; i < 40; ++i) end_task(kOtherCircuit);
+  end_task();
+  EXPECT_TRUE(reaches("delivered", 2));
+  receiver_.await(42);
+  end_task();
+  EXPECT_TRUE(reaches("delivered", 3));
+  EXPECT_TRUE(reaches("backlog", 40));
+  EXPECT_THAT(client().get("/api/v1/cluster").json()["problems"].dump(),
+              testing::AllOf(testing::HasSubstr("webhook_failing"), testing::HasSubstr(id),
+                             testing::HasSubstr("status 502")));
+  const std::string labels = R"({project="default",webhook=")" + id + "\"} ";
+  EXPECT_THAT(client().get("/metrics").body,
+              testing::AllOf(testing::HasSubstr("zkp_webhook_backlog" + labels + "40"),
+                             testing::HasSubstr("zkp_webhook_has_problem" + labels + "1")));
+  receiver_.answer_with(200);
+  post("/resume");
+  EXPECT_TRUE(reaches("backlog", 0));
+  EXPECT_THAT(client().get("/api/v1/cluster").body, testing::Not(testing::HasSubstr("webhook")));
+}
+
+TEST_F(WebhooksTest, ANewTaskPassesHundredsThatHang) {
+  options_.webhooks.timeout = 4s;
+  start();
+  create();
+  receiver_.answer([](const Delivery& delivery) {
+    return http::Response{
+        .status = json::parse(delivery.body)["data"]["circuit_type"] == "test" ? 0 : 200};
+  });
+  for (int i = 0; i < 400; ++i) end_task(kOtherCircuit);
+  const std::string good = end_task();
+  EXPECT_TRUE(reaches("delivered", 1));
+  EXPECT_LT(receiver_.deliveries().size(), 200U);
+  receiver_.answer_with(200);
+  post("/resume");
+  EXPECT_TRUE(reaches("backlog", 0));
+  std::set<std::string> received;
+  for (const Delivery& delivery : receiver_.deliveries()) received.insert(delivery.id);
+  EXPECT_EQ(received.size(), 401U);
+}
+
+TEST_F(WebhooksTest, AProbeFindsAReceiverThatIsBackAndAllTasksFollow) {
+  create();
+  receiver_.answer([](const Delivery&) { return http::Response{.status = 500}; });
+  for (int i = 0; i < 2; ++i) end_task();
+  // After three failures, these two are due in five minutes.
+  for (const base::Duration delay : {0s, 6s, 36s}) {
+    clock_.advance(delay);
+    ASSERT_TRUE(base::eventually([&] {
+      return state().value("next_retry_at", "") > base::to_rfc3339(clock_.now()) &&
+             state()["retrying"] == 2;
+    }));
+  }
+  receiver_.answer_with(503);
+  for (int i = 0; i < 3; ++i) end_task();
+  ASSERT_TRUE(base::eventually(
+      [&] { return is_receiver_down(store_->webhooks().list({})->at(0).progress); }));
+  receiver_.answer_with(200);
+  clock_.advance(30s);
+  EXPECT_TRUE(reaches("delivered", 5));
+}
+
+TEST_F(WebhooksTest, ARepeatedRequestMakesNoSecondWebhookOrSecret) {
+  const auto send = [&](const std::string& path, const json& body, const char* key) {
+    return client().post(path, body.dump(), {{"Idempotency-Key", key}});
+  };
+  const json body{{"url", receiver_.url() + "a"}};
+  const json first = send("/api/v1/webhooks", body, "1").json();
+  EXPECT_EQ(send("/api/v1/webhooks", body, "1").json(), first);
+  EXPECT_EQ(send("/api/v1/webhooks", {{"url", receiver_.url() + "b"}}, "1").status, 409U);
+  EXPECT_EQ(client().get("/api/v1/webhooks").json()["webhooks"].size(), 1U);
+
+  const std::string rotation =
+      "/api/v1/webhooks/" + first["webhook_id"].get<std::string>() + "/secret";
+  const json secret = send(rotation, json::object(), "2").json().at("secret");
+  EXPECT_EQ(send(rotation, json::object(), "2").json().at("secret"), secret);
+  EXPECT_FALSE(send("/api/v1/webhooks", body, "1").json().contains("secret"));
+  end_task();
+  EXPECT_TRUE(receiver_.await(1).is_signed_with(first["secret"]));
+  clock_.advance(1h);
+  EXPECT_FALSE(send(rotation, json::object(), "2").json().contains("secret"));
+  EXPECT_EQ(client().get("/api/v1/audit-log").json()["entries"].size(), 2U);
 }
 
 TEST_F(WebhooksTest, AHangingDeliveryHoldsUpNoOther) {
@@ -412,7 +508,7 @@ TEST_F(WebhooksTest, AnotherGatewayGoesOnWithWhatWasUnderWay) {
   // The lease now looks like that of a gateway that was killed.
   const auto stored = store_->webhooks().list({})->at(0);
   ASSERT_TRUE(
-      store_->webhooks().update({stored.id, stored.revision, "dead", stored.progress}).ok());
+      store_->webhooks().update({{stored.id, stored.revision, "dead", stored.progress}}).ok());
   receiver_.answer_with(200);
   options_.webhooks.lease = 200ms;
   start();

@@ -14,8 +14,14 @@ StreamCursor place_before(std::span<const StreamEntry> entries, const StreamPiec
   return {entries.empty() ? piece.head : entries.front().position - 1, 0, piece.epoch};
 }
 
+base::Result<StreamPiece> read_piece(ResultStore& store, const StreamPlace& place,
+                                     std::size_t limit) {
+  ZKP_TRY(std::vector<StreamPiece> pieces, store.read({place}, limit));
+  return std::move(pieces.at(0));
+}
+
 base::Result<ResultPage> restart_at_oldest(ResultStore& store, const ProjectId& project) {
-  ZKP_TRY(const StreamPiece piece, store.read(project, 0, 1));
+  ZKP_TRY(const StreamPiece piece, read_piece(store, {project, 0}, 1));
   return ResultPage{.gap = Gap::restored,
                     .next = place_before(piece.entries, piece),
                     .has_more = !piece.entries.empty()};
@@ -61,39 +67,44 @@ base::Status add_results(TaskStore& store, const ProjectId& project,
 
 }  // namespace
 
-base::Result<ResultPage> read_results(Store& store, const ResultRequest& request) {
+std::optional<PagePlan> plan_page(const StreamPiece& piece, const ResultRequest& request) {
   const StreamCursor after = request.after.value_or(StreamCursor());
-  const std::size_t examined =
-      request.filter == ResultFilter() ? request.limit : kMaxExaminedEntries;
-  // The piece begins with the cursor's own entry, whose tag shows that the history is the same.
-  ZKP_TRY(const StreamPiece piece,
-          store.results().read(request.project, after.position, examined + 1));
   std::span<const StreamEntry> entries = piece.entries;
-  bool is_other_history = after.position > piece.head;
+  if (after.position > piece.head) return std::nullopt;
+  // The piece begins with the cursor's own entry, whose tag shows that the history is the same.
   if (!entries.empty() && entries.front().position == after.position) {
-    is_other_history = after.tag != 0 && after.tag != entries.front().tag;
+    if (after.tag != 0 && after.tag != entries.front().tag) return std::nullopt;
     entries = entries.subspan(1);
   }
-  if (is_other_history) return restart_at_oldest(store.results(), request.project);
-
   const StreamCursor first = place_before(entries, piece);
-  ResultPage page{.next = request.after ? after : first};
-  if (page.next.epoch != piece.epoch) {
-    page.gap = Gap::restored;
-    page.next.epoch = piece.epoch;
-  } else if (page.next.position != first.position) {
-    page.gap = Gap::expired;
-    page.next = first;
+  PagePlan plan{.next = request.after ? after : first};
+  if (plan.next.epoch != piece.epoch) {
+    plan.gap = Gap::restored;
+    plan.next.epoch = piece.epoch;
+  } else if (plan.next.position != first.position) {
+    plan.gap = Gap::expired;
+    plan.next = first;
   } else {
-    const auto chosen = choose_entries(entries, request, page.next);
-    ZKP_CHECK(add_results(store.tasks(), request.project, chosen, page));
+    plan.entries = choose_entries(entries, request, plan.next);
   }
+  return plan;
+}
+
+base::Result<ResultPage> read_results(Store& store, const ResultRequest& request) {
+  const std::size_t examined =
+      request.filter == ResultFilter() ? request.limit : kMaxExaminedEntries;
+  const StreamPlace place{request.project, request.after ? request.after->position : 0};
+  ZKP_TRY(const StreamPiece piece, read_piece(store.results(), place, examined + 1));
+  const std::optional<PagePlan> plan = plan_page(piece, request);
+  if (!plan) return restart_at_oldest(store.results(), request.project);
+  ResultPage page{.gap = plan->gap, .next = plan->next};
+  ZKP_CHECK(add_results(store.tasks(), request.project, plan->entries, page));
   page.has_more = page.next.position < piece.head;
   return page;
 }
 
 base::Result<StreamCursor> end_of_stream(ResultStore& store, const ProjectId& project) {
-  ZKP_TRY(const StreamPiece piece, store.read(project, INT64_MAX, 1));
+  ZKP_TRY(const StreamPiece piece, read_piece(store, {project, INT64_MAX}, 1));
   return StreamCursor{piece.head, piece.entries.empty() ? 0 : piece.entries.front().tag,
                       piece.epoch};
 }

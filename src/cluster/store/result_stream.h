@@ -42,6 +42,16 @@ struct ResultPage {
   bool has_more = false;  // Whether the stream has positions after `next`.
 };
 
+// The entries that make up a page. They point into a StreamPiece.
+struct PagePlan {
+  ResultPage::Gap gap = ResultPage::Gap::none;
+  std::vector<const StreamEntry*> entries = {};
+  StreamCursor next = {};
+};
+// Returns nothing if the cursor is from another history of the database.
+// REQUIRES: the piece was read from the position of the request's cursor on.
+std::optional<PagePlan> plan_page(const StreamPiece& piece, const ResultRequest& request);
+
 // Examines a limited number of entries, so a page can be empty although it has_more.
 base::Result<ResultPage> read_results(Store& store, const ResultRequest& request);
 // Returns the place after all tasks that have ended so far.

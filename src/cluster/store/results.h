@@ -20,6 +20,12 @@ struct StreamEntry {
   TaskOutline task;
 };
 
+struct StreamPlace {
+  ProjectId project;
+  std::uint64_t position = 0;
+  friend auto operator<=>(const StreamPlace&, const StreamPlace&) = default;
+};
+
 struct StreamPiece {
   std::uint64_t head = 0;  // The last position that was given out, even if its task is gone.
   std::int64_t epoch = 0;  // It changes when the driver notices a restore of the database.
@@ -40,10 +46,11 @@ class ResultStore {
  public:
   virtual ~ResultStore() = default;
 
-  // Returns the first `limit` entries from the position `first` on, or from the head on if that is
-  // less. All of them are as durable as a write. REQUIRES: limit > 0.
-  virtual base::Result<StreamPiece> read(const ProjectId& project, std::uint64_t first,
-                                         std::size_t limit) = 0;
+  // Returns a piece for each place, with the first `limit` entries from there on, or from the head
+  // on if that is less. All of them are as durable as a write, and share one commit for that.
+  // REQUIRES: limit > 0.
+  virtual base::Result<std::vector<StreamPiece>> read(const std::vector<StreamPlace>& places,
+                                                      std::size_t limit) = 0;
   // Returns the head of each project. A crash can undo these, so they only say when to read().
   virtual base::Result<std::map<ProjectId, std::uint64_t>> heads(
       const std::vector<ProjectId>& projects) = 0;

@@ -172,7 +172,8 @@ base::Result<Webhook> read_webhook(const Row& row) {
       .revision = at(12),
       .head = at(26),
       .first_retry_at = row.optional_time(24),
-      .last_retry_at = row.optional_time(25)};
+      .last_retry_at = row.optional_time(25),
+      .is_restored = row.flag(27)};
 }
 
 std::string statuses_column(const ResultFilter& filter) {

@@ -71,7 +71,8 @@ base::Result<StreamEntry> read_stream_entry(const Row& row);
   "paused_until, last_delivered_at, last_error_at, last_error"
 #define ZKP_NEW_WEBHOOK_COLUMNS \
   "id, project, url, statuses, circuit_type, labels, created_at, seed, key_check, seed_made_at"
-// The table `webhooks` must have the alias `w`. The head of the stream follows these columns.
+// The table `webhooks` must have the alias `w`. The head of the stream and `is_restored` follow
+// these columns.
 #define ZKP_WEBHOOK_COLUMNS                                                                     \
   ZKP_NEW_WEBHOOK_COLUMNS ", previous_seed, holder, revision, " ZKP_PROGRESS_COLUMNS            \
                           ", (SELECT min(due_at) FROM webhook_retries WHERE webhook_id = w.id)" \

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,7 @@
 namespace zkp::cluster::store {
 
 inline constexpr std::size_t kMaxWebhooksOfProject = 10;
+inline constexpr std::size_t kSeedTagBytes = 16;
 
 // Gateways derive a secret from its seed with their key. `key_check` identifies that key.
 struct WebhookSecret {
@@ -48,6 +50,9 @@ struct Webhook {
   // The store fills in the head of the stream, and the earliest and the latest Retry::due_at.
   std::uint64_t head = 0;
   std::optional<base::Time> first_retry_at = {}, last_retry_at = {};
+  // The webhook has come back with a dump, and has not been resumed since. It may have been deleted
+  // after the dump, or have got another secret.
+  bool is_restored = false;
   friend bool operator==(const Webhook&, const Webhook&) = default;
 };
 
@@ -67,6 +72,7 @@ struct WebhookUpdate {
   // These retries are added or replaced, and those of `done` removed. No task may occur twice.
   std::vector<Retry> retries = {};
   std::vector<TaskId> done = {};
+  std::optional<base::Time> all_due_at = {};  // Afterwards, no retry is due later than this.
 };
 
 // A change that a client makes to a webhook of its project. It goes into the audit log.
@@ -89,8 +95,10 @@ class WebhookStore {
 
   // These three change nothing if the project has no such webhook.
   virtual base::Status remove(const WebhookChange& change) = 0;
+  // It also changes nothing if the seeds have the same first kSeedTagBytes, as in a repeated request.
   virtual base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) = 0;
-  // Enables the webhook, ends its pause, makes all its retries due, and takes it from its holder.
+  // Enables the webhook, also after a restore, ends its pause, makes all its retries due, and takes
+  // it from its holder.
   virtual base::Status resume(const WebhookChange& change) = 0;
 
   // Returns up to `limit` retries with due_at <= `now`, earliest first. After them come those with
@@ -100,8 +108,9 @@ class WebhookStore {
     std::size_t limit;
   };
   virtual base::Result<std::vector<Retry>> due_retries(const std::string& id, const Due& due) = 0;
-  // The update is `superseded`, and changes nothing, if the webhook is gone or has another revision.
-  virtual base::Result<Outcome> update(const WebhookUpdate& update) = 0;
+  // Makes all updates in one commit, and returns the ids of those that apply. An update changes
+  // nothing if its webhook is gone or has another revision. No id may occur twice.
+  virtual base::Result<std::set<std::string>> update(const std::vector<WebhookUpdate>& updates) = 0;
 };
 
 base::Error too_many_webhooks();

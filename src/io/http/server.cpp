@@ -89,6 +89,7 @@ class AsioServer final : public Server {
   }
 
   [[nodiscard]] std::string address() const override { return address_; }
+  Budget& memory() override { return context_.memory; }
 
   void stop() override {
     if (context_.stopping.exchange(true)) return;

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/random.h"
+#include "io/http/budget.h"
 #include "io/http/server_options.h"
 
 namespace zkp::io::http {
@@ -26,6 +27,8 @@ class Server {
 
   // Returns HOST:PORT, with the actual port.
   [[nodiscard]] virtual std::string address() const = 0;
+  // Returns the budget of max_memory_bytes, for what is held for clients outside of their requests.
+  virtual Budget& memory() = 0;
 
   // Accepts no more connections. Open ones are closed after the current response, or after the next
   // one within idle_grace; that response has `Connection: close`. Requests that take longer than

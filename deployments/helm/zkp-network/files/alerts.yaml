@@ -143,6 +143,14 @@ groups:
           summary: The worker {{ $labels.worker }} keeps declining tasks
           runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpworkerdeclining"
 
+      - alert: ZkpWebhookFailing
+        expr: min by (project, webhook) (zkp_webhook_has_problem) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: Deliveries of the webhook {{ $labels.webhook }} of the project {{ $labels.project }} fail, or have stopped
+          runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpwebhookfailing"
+
       - alert: ZkpGatewayErrors
         expr: >-
           sum(rate(zkp_http_requests_total{route=~"/api/.*", status=~"5.."}[5m]))

@@ -3,6 +3,8 @@
 
 #include "apps/zkp/client/network_names.h"
 #include "apps/zkp/shared/commands.h"
+#include "base/crypto/sha256.h"
+#include "base/hex.h"
 #include "cluster/client/api_client.h"
 #include "cluster/client/task_request.h"
 #include "cluster/client/views/views.h"
@@ -26,8 +28,12 @@ base::Status call_webhooks(const WebhookArguments& options, const cli::Environme
   request.needs_answer = true;
   ZKP_TRY(const cli::Json answer, api.call(request));
   cli::print_answer(options.format, answer, describe);
-  if (answer.contains("secret") && !options.format.json) {
-    fmt::print(stderr, "Give the secret to the receiver now. It cannot be shown again.\n");
+  if (options.format.json) return {};
+  if (answer.contains("secret")) {
+    fmt::print(stderr, "Give the secret to the receiver now. Lists do not show it.\n");
+  } else if (!request.body.empty()) {
+    fmt::print(stderr,
+               "This webhook exists already. `zkp webhooks rotate` gives it a new secret.\n");
   }
   return {};
 }
@@ -39,7 +45,10 @@ base::Status add_webhook(const WebhookArguments& options, const cli::Environment
   if (!options.circuit.empty()) body["circuit_type"] = options.circuit;
   if (!labels.empty()) body["labels"] = labels;
   const std::string text = body.dump(-1, ' ', false, cli::Json::error_handler_t::replace);
-  return call_webhooks(options, environment, {.method = "POST", .body = text},
+  // The key depends only on what is asked for, so that the same command never adds a second webhook.
+  const std::string key = base::to_hex(base::sha256(base::as_bytes(text)));
+  return call_webhooks(options, environment,
+                       {.method = "POST", .body = text, .idempotency_key = key},
                        cluster::client::describe_webhook);
 }
 
@@ -74,10 +83,11 @@ void declare_webhook_id(CLI::App& command, WebhookArguments& options) {
 // Returns the action of a command that sends one request about a webhook.
 auto webhook_action(const char* method, const char* suffix, cli::Describe* describe) {
   return [=](const WebhookArguments& options, const cli::Environment& environment) {
-    return call_webhooks(
-        options, environment,
-        {.method = method, .target = "/" + cluster::client::encode_path(options.id) + suffix},
-        describe);
+    cluster::client::ApiClient::Request request{
+        .method = method, .target = "/" + cluster::client::encode_path(options.id) + suffix};
+    base::SystemRandom random;
+    if (request.method == "POST") request.idempotency_key = base::random_id(random);
+    return call_webhooks(options, environment, std::move(request), describe);
   };
 }
 
@@ -97,7 +107,8 @@ void add_webhook_commands(CLI::App& app, cli::Chosen& chosen) {
       group, chosen, "rotate", "Give a webhook a new secret. The old one also signs for 24 hours",
       declare_webhook_id, webhook_action("POST", "/secret", cluster::client::describe_webhook));
   cli::add_command<WebhookArguments>(
-      group, chosen, "resume", "Enable a webhook again, and repeat its failed deliveries now",
+      group, chosen, "resume",
+      "Enable a webhook again, also after a restore, and repeat its failed deliveries now",
       declare_webhook_id, webhook_action("POST", "/resume", cluster::client::describe_webhook));
 }
 

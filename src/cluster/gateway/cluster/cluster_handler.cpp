@@ -155,6 +155,7 @@ base::Result<NetworkState> ClusterHandler::read_state(const statement::ProjectId
   const auto restored_at = deps_.store.restored_at();
   if (restored_at.ok()) state.restored_at = *restored_at;
   if (!restored_at.ok()) state.store_problem = store_problem_of(restored_at.error());
+  ZKP_TRY(state.problems_of_webhooks, deps_.webhooks.problems_of(project));
   // Only one version of each name is checked, because a replaced version is not a problem.
   ZKP_TRY(state.failed_circuits_of_project, deps_.store.circuits().registered_circuits(
                                                 {.project = project, .name = ""}, kMaxCircuits));

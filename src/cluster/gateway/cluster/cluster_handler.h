@@ -13,6 +13,7 @@
 #include "cluster/gateway/lookup/cluster_view.h"
 #include "cluster/gateway/lookup/problems.h"
 #include "cluster/gateway/tasks/submission.h"
+#include "cluster/gateway/webhooks/webhook_handler.h"
 #include "cluster/store/store.h"
 #include "io/http/message.h"
 
@@ -37,6 +38,7 @@ class ClusterHandler {
     store::Store& store;
     const ClusterView& cluster;
     const Submissions& submissions;
+    const WebhookHandler& webhooks;
     const base::Clock& clock;
   };
   ClusterHandler(Options options, const Dependencies& deps)

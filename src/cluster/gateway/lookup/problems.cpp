@@ -474,13 +474,15 @@ Problem open_gateway() {
 
 std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base::Time now) {
   if (!restored_at || now - *restored_at > std::chrono::days(1)) return std::nullopt;
-  return Problem{"database_restored", Severity::warning,
-                 fmt::format("The database was restored from a dump before {}. API keys and "
-                             "circuits that were revoked "
-                             "after the dump work again.",
-                             base::to_rfc3339(*restored_at)),
-                 "Look through `zkp keys list`, and repeat `zkp keys revoke` and `zkp circuit "
-                 "revoke`. This warning ends after a day."};
+  return Problem{
+      "database_restored", Severity::warning,
+      fmt::format("The database was restored from a dump before {}. API keys and "
+                  "circuits that were revoked "
+                  "after the dump work again. Webhooks wait until they are resumed, because they "
+                  "may have been removed or got another secret.",
+                  base::to_rfc3339(*restored_at)),
+      "Look through `zkp keys list`, and repeat `zkp keys revoke` and `zkp circuit "
+      "revoke`. In each project, look through `zkp webhooks list`. This warning ends after a day."};
 }
 
 Problems find_problems(const NetworkState& state) {
@@ -495,6 +497,7 @@ Problems find_problems(const NetworkState& state) {
   check_queue(state, problems);
   check_needs(state, problems);
   check_circuits(state, problems);
+  std::ranges::copy(state.problems_of_webhooks, std::back_inserter(problems));
   check_coordinators(state.cluster, problems);
   check_votes(state.cluster, problems);
   check_versions(state, problems);

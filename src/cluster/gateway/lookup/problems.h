@@ -37,6 +37,7 @@ struct NetworkState {
   // When it was first noticed that the database was restored from a dump, if it was.
   std::optional<base::Time> restored_at;
   std::vector<store::Circuit> failed_circuits_of_project;
+  std::vector<Problem> problems_of_webhooks;  // These also belong to the caller's project.
   base::Time now;
   // The offset of another clock from this gateway's, not counting the latency of the query.
   struct OtherClock {

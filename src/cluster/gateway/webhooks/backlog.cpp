@@ -1,161 +1,176 @@
 #include "cluster/gateway/webhooks/backlog.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
-#include "cluster/gateway/requests/replies.h"
 #include "cluster/gateway/webhooks/retry_rules.h"
 
 namespace zkp::cluster::gateway {
 namespace {
 
-using store::ResultPage;
 using store::Retry;
 
 constexpr std::size_t kMaxUnderWayOfWebhook = 8;
-// One load() reads this much of new tasks, and as much again of retries.
-constexpr std::size_t kTasksPerLoad = 64;
-constexpr std::uint64_t kResultBytesPerLoad = 256 << 10;
+// Older untried tasks wait in the store, as retries that are due.
+constexpr std::size_t kMaxUntried = 256;
+constexpr std::size_t kRetriesPerRead = 64;
 
 }  // namespace
 
-std::string event_type_of(task::Status status) { return std::string("task.") + name_of(status); }
-
-WebhookBacklog::WebhookBacklog(const store::Webhook& webhook, const Dependencies& deps)
-    : deps_(deps),
+WebhookBacklog::WebhookBacklog(const store::Webhook& webhook, const base::Clock& clock,
+                               base::Random& random)
+    : clock_(clock),
+      random_(random),
       webhook_(webhook),
-      cursor_{.position = webhook.progress.position},
-      may_have_due_retries_(has_due_retries(webhook, deps.clock.now())) {}
+      may_have_due_retries_(has_due_retries(webhook, clock.now())) {}
 
 void WebhookBacklog::refresh(const store::Webhook& stored) {
   store::WebhookProgress progress = std::move(webhook_.progress);
   webhook_ = stored;
   webhook_.progress = std::move(progress);
-  may_have_due_retries_ = has_due_retries(stored, deps_.clock.now());
+  may_have_due_retries_ = may_have_due_retries_ || has_due_retries(stored, clock_.now());
 }
 
-base::Status WebhookBacklog::save(const std::string& holder) {
-  store::WebhookUpdate update = std::exchange(unsaved_, {});
+store::WebhookUpdate WebhookBacklog::update(const std::string& holder) {
+  const base::Time now = clock_.now();
+  store::WebhookUpdate update{.id = webhook_.id, .revision = webhook_.revision++, .holder = holder};
+  for (const auto& [id, retry] : std::exchange(unsaved_, {})) {
+    if (retry) update.retries.push_back(*retry);
+    if (!retry) update.done.push_back(id);
+    if (retry && retry->due_at <= now) may_have_due_retries_ = true;
+  }
   for (auto& [id, task] : open_) {
     if (std::exchange(task.is_stored, true)) continue;
-    update.retries.push_back({id, 0, deps_.clock.now()});
+    update.retries.push_back({id, 0, now});
     ++webhook_.progress.retries;
   }
-  update.id = webhook_.id;
-  update.revision = webhook_.revision++;
-  update.holder = holder;
+  if (std::exchange(has_ended_outage_, false)) {
+    update.all_due_at = now;
+    may_have_due_retries_ = true;
+  }
   update.progress = webhook_.progress;
-  has_unsaved_answers_ = false;
-  ZKP_TRY(const auto outcome, deps_.store.webhooks().update(update));
-  if (outcome == task::Outcome::applied) return {};
-  return Error{ErrorCode::conflict, "the webhook was changed, or another gateway has it"};
+  has_news_ = false;
+  return update;
 }
 
-bool WebhookBacklog::has_room() const {
-  return may_send(webhook_.progress, deps_.clock.now()) &&
-         under_way() < (is_receiver_down(webhook_.progress) ? 1 : kMaxUnderWayOfWebhook);
+bool WebhookBacklog::may_send_now() const { return may_send(webhook_.progress, clock_.now()); }
+
+bool WebhookBacklog::is_idle() const {
+  return under_way_.empty() && (open_.empty() || !may_send_now()) && !wanted_place();
 }
 
-bool WebhookBacklog::wants_tasks() const {
-  return queue_.empty() && has_room() && (may_have_due_retries_ || has_new_tasks(webhook_));
+std::optional<store::StreamPlace> WebhookBacklog::wanted_place() const {
+  if (!may_send_now() || !has_new_tasks(webhook_)) return std::nullopt;
+  return store::StreamPlace{webhook_.project, webhook_.progress.position};
 }
 
-// A receiver that is down is probed with a new task if there is one, which it cannot have refused.
-base::Status WebhookBacklog::load() {
-  const bool is_probe = is_receiver_down(webhook_.progress);
-  const std::size_t limit = is_probe ? 1 : kTasksPerLoad;
-  if (has_new_tasks(webhook_)) ZKP_CHECK(load_new_tasks(limit));
-  if (may_have_due_retries_ && (!is_probe || queue_.empty())) return load_retries(limit);
-  return {};
-}
-
-base::Status WebhookBacklog::load_new_tasks(std::size_t limit) {
-  ZKP_TRY(ResultPage page, read_results(deps_.store, {webhook_.project, cursor_, webhook_.filter,
-                                                      limit, kResultBytesPerLoad}));
-  // A restore needs nothing more, because it has taken the webhook back together with the stream.
-  if (page.gap == ResultPage::Gap::expired)
-    webhook_.progress.expired += page.next.position - cursor_.position;
-  cursor_ = page.next;
-  webhook_.progress.position = cursor_.position;
-  if (!page.has_more) webhook_.head = cursor_.position;
-  std::vector<task::Task> tasks;
-  for (ResultPage::Item& item : page.results) {
-    if (open_.emplace(item.task.id, OpenTask()).second) tasks.push_back(std::move(item.task));
+bool WebhookBacklog::take_piece(const store::StreamPiece& piece) {
+  using Gap = store::ResultPage::Gap;
+  const store::StreamCursor after =
+      cursor_.value_or(store::StreamCursor{webhook_.progress.position, 0, piece.epoch});
+  const auto plan =
+      plan_page(piece, {webhook_.project, after, webhook_.filter, SIZE_MAX, UINT64_MAX});
+  if (!plan || plan->gap == Gap::restored) return false;
+  if (plan->gap == Gap::expired) webhook_.progress.expired += plan->next.position - after.position;
+  cursor_ = plan->next;
+  webhook_.progress.position = plan->next.position;
+  webhook_.head = piece.head;
+  has_news_ = true;
+  for (const store::StreamEntry* entry : plan->entries) {
+    const TaskId& id = entry->task.id;
+    if (!unsaved_.contains(id) && open_.try_emplace(id).second) untried_.push_back(id);
   }
-  return enqueue(tasks);
+  for (; untried_.size() > kMaxUntried; untried_.pop_front())
+    close_for_retry({untried_.front(), 0, clock_.now()});
+  return true;
 }
 
-base::Status WebhookBacklog::load_retries(std::size_t limit) {
-  const base::Time now = deps_.clock.now();
-  ZKP_TRY(std::vector<Retry> due,
-          deps_.store.webhooks().due_retries(webhook_.id,
-                                             {now, now + kRetryHorizon, limit + under_way()}));
-  std::erase_if(due, [this](const Retry& retry) { return open_.contains(retry.task); });
-  may_have_due_retries_ = !due.empty();
-  if (due.empty()) return {};
-  std::vector<TaskId> ids;
-  ids.reserve(due.size());
-  for (const Retry& retry : due) ids.push_back(retry.task);
-  ZKP_TRY(const auto outlines, deps_.store.tasks().outlines(webhook_.project, ids));
+// The store also returns the retries that this backlog knows better, so the limit has room for them.
+std::optional<store::WebhookStore::Due> WebhookBacklog::wanted_retries() const {
+  if (!due_.empty() || !may_send_now() || under_way() >= kMaxUnderWayOfWebhook) return std::nullopt;
+  const base::Time now = clock_.now(), horizon = now + kRetryHorizon;
+  if (may_have_due_retries_)
+    return {{now, horizon, kRetriesPerRead + open_.size() + unsaved_.size()}};
+  const bool probes = open_.empty() && !has_news_ && webhook_.first_retry_at &&
+                      is_probe_due(webhook_.progress, now);
+  if (probes) return {{horizon, horizon, 1}};
+  return std::nullopt;
+}
 
-  ids.clear();
-  std::uint64_t size_bytes = 0;
-  for (const Retry& retry : due) {
-    const auto found = std::ranges::find(outlines, retry.task, &store::TaskOutline::id);
-    if (found == outlines.end()) {
-      ++webhook_.progress.expired;
-      forget_retry(retry.task);
-    } else if (size_bytes < kResultBytesPerLoad) {
-      size_bytes += found->result_bytes;
-      ids.push_back(retry.task);
-    }
+void WebhookBacklog::take_retries(const std::vector<Retry>& retries) {
+  for (const Retry& retry : retries) {
+    if (due_.size() == kRetriesPerRead) break;
+    // A probe that fails does not move its task further along the schedule.
+    const bool is_early = !may_have_due_retries_ && retry.failures > 1;
+    const OpenTask task{.failures = retry.failures - (is_early ? 1 : 0), .is_stored = true};
+    if (!unsaved_.contains(retry.task) && open_.try_emplace(retry.task, task).second)
+      due_.push_back(retry.task);
   }
-  ZKP_TRY(const auto tasks, deps_.store.tasks().find_all(webhook_.project, ids));
-  for (const task::Task& task : tasks)
-    open_[task.id] = {std::ranges::find(due, task.id, &Retry::task)->failures, true};
-  return enqueue(tasks);
+  may_have_due_retries_ = due_.size() == kRetriesPerRead;
+  webhook_.first_retry_at.reset();  // Only refresh() allows another probe.
 }
 
-base::Status WebhookBacklog::enqueue(const std::vector<task::Task>& tasks) {
-  // Only admins can make webhooks.
-  ResultWriter writer(deps_.results, {.project = webhook_.project, .role = store::Role::admin});
-  for (const task::Task& task : tasks) {
-    if (!task.finished_at) return Error{ErrorCode::conflict, "the database was restored"};
-    ZKP_TRY(const auto data, writer.write(task));
-    queue_.push_back({task.id, json_text({{"type", event_type_of(task.status)},
-                                          {"timestamp", base::to_rfc3339(*task.finished_at)},
-                                          {"data", data}})});
+task::TaskId WebhookBacklog::begin_from(std::deque<TaskId>& queue, bool newest) {
+  const TaskId task = newest ? queue.back() : queue.front();
+  if (newest) queue.pop_back();
+  if (!newest) queue.pop_front();
+  under_way_[task] = Clock::now();
+  return task;
+}
+
+std::optional<task::TaskId> WebhookBacklog::begin() {
+  if (open_.size() == under_way() || under_way() >= kMaxUnderWayOfWebhook || !may_send_now())
+    return std::nullopt;
+  // Few tasks all begin at once, so they can keep their order.
+  if (open_.size() <= kMaxUnderWayOfWebhook && !untried_.empty())
+    return begin_from(untried_, false);
+  const bool newest = std::exchange(is_turn_of_newest_, !is_turn_of_newest_) && !untried_.empty();
+  return begin_from(newest || due_.empty() ? untried_ : due_, newest);
+}
+
+std::optional<task::TaskId> WebhookBacklog::begin_past_hanging(Clock::time_point hanging_since) {
+  const auto is_recent = [&](Clock::time_point began) { return began > hanging_since; };
+  if (untried_.empty() || !may_send_now() ||
+      std::ranges::any_of(under_way_ | std::views::values, is_recent)) {
+    return std::nullopt;
   }
-  return {};
+  return begin_from(untried_, true);
 }
 
-std::optional<WebhookBacklog::Message> WebhookBacklog::begin() {
-  if (!can_begin()) return std::nullopt;
-  Message message = std::move(queue_.front());
-  queue_.pop_front();
-  return message;
+void WebhookBacklog::put_back(const TaskId& task) {
+  under_way_.erase(task);
+  (open_.at(task).failures == 0 ? untried_ : due_).push_back(task);
 }
 
 void WebhookBacklog::finish(const TaskId& task, const io::curl::Poster::Answer& answer) {
-  const base::Time now = deps_.clock.now();
-  const OpenTask ended = open_.at(task);
-  open_.erase(task);
-  note_answer(webhook_.progress, answer, ended.failures == 0, now);
-  has_unsaved_answers_ = true;
-  if (is_delivered(answer)) {
-    if (ended.is_stored) forget_retry(task);
-    return;
-  }
-  const std::uint64_t failures = ended.failures + 1;
-  unsaved_.retries.push_back(
-      {task, failures, now + retry_delay(failures, answer.retry_after, deps_.random.next_u64())});
-  if (!ended.is_stored) ++webhook_.progress.retries;
+  const base::Time now = clock_.now();
+  const std::uint64_t failures = open_.at(task).failures;
+  if (is_delivered(answer) && would_end_outage(webhook_.progress, now)) has_ended_outage_ = true;
+  note_answer(webhook_.progress, answer, failures == 0, now);
+  if (is_delivered(answer)) return close(task);
+  close_for_retry({task, failures + 1,
+                   now + retry_delay(failures + 1, answer.retry_after, random_.next_u64())});
 }
 
-void WebhookBacklog::forget_retry(const TaskId& task) {
-  unsaved_.done.push_back(task);
+void WebhookBacklog::expire(const TaskId& task) {
+  ++webhook_.progress.expired;
+  close(task);
+}
+
+void WebhookBacklog::close_for_retry(const Retry& retry) {
+  under_way_.erase(retry.task);
+  if (!open_.extract(retry.task).mapped().is_stored) ++webhook_.progress.retries;
+  unsaved_[retry.task] = retry;
+  has_news_ = true;
+}
+
+void WebhookBacklog::close(const TaskId& task) {
+  under_way_.erase(task);
+  has_news_ = true;
+  if (!open_.extract(task).mapped().is_stored) return;
+  unsaved_[task] = std::nullopt;
   if (webhook_.progress.retries > 0) --webhook_.progress.retries;
-  has_unsaved_answers_ = true;
 }
 
 }  // namespace zkp::cluster::gateway

@@ -37,8 +37,9 @@ struct WebhookOptions {
   std::chrono::milliseconds poll_interval{1'000};
   // A gateway takes over a webhook whose holder has not renewed its lease for this long.
   std::chrono::milliseconds lease{10'000};
-  // Each webhook can have one delivery under way. Further ones share this many places, half of
-  // which are kept for receivers that have just answered within an eighth of the timeout.
+  // Each webhook can have one delivery under way. Further ones share this many places. A quarter
+  // is kept for receivers that have just answered within an eighth of the timeout, and another
+  // quarter for those and for new tasks that pass hanging deliveries.
   std::size_t shared_places = 256;
 };
 

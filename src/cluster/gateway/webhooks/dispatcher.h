@@ -8,64 +8,85 @@
 #include <thread>
 #include <vector>
 
+#include "cluster/gateway/tasks/result_writer.h"
 #include "cluster/gateway/webhooks/backlog.h"
-#include "cluster/gateway/webhooks/destinations.h"
-#include "cluster/gateway/webhooks/signatures.h"
+#include "cluster/gateway/webhooks/health.h"
+#include "io/http/budget.h"
 
 namespace zkp::cluster::gateway {
 
-// Delivers the webhooks of all projects, on a thread of its own that waits only for the store.
+// Delivers the webhooks of all projects, on a thread of its own that waits only for the store. It
+// works in rounds, in which all webhooks share one commit for their progress and one for the streams.
 //
 // Every gateway has a dispatcher, and one at a time holds the lease of a webhook that has work. A
 // holder renews its lease by raising the webhook's revision. The others measure by their steady
 // clocks how long it stays the same, so no wrong time of day can end or prolong a lease.
 class WebhookDispatcher {
  public:
-  // REQUIRES: the signer and the dependencies outlive the dispatcher.
-  WebhookDispatcher(WebhookOptions options, const WebhookBacklog::Dependencies& deps,
-                    const WebhookSigner& signer, std::unique_ptr<io::curl::Poster> poster);
+  // REQUIRES: all of these objects outlive the dispatcher.
+  struct Dependencies {
+    store::Store& store;
+    ResultWriter::Sources results;
+    const WebhookSigner& signer;
+    const WebhookHealth& health;
+    io::http::Budget& memory;  // An event that is under way counts towards its project's share.
+    const base::Clock& clock;
+    base::Random& random;
+  };
+  WebhookDispatcher(WebhookOptions options, const Dependencies& deps,
+                    std::unique_ptr<io::curl::Poster> poster);
 
  private:
   using Clock = std::chrono::steady_clock;
   struct Held {
     std::shared_ptr<WebhookBacklog> backlog;
-    Clock::time_point saved_at, busy_at;
+    Clock::time_point busy_at;
+    std::optional<Clock::time_point> saved_at = {};  // It is empty until the lease is taken.
     Clock::time_point quick_until = {};
   };
   struct Seen {
     std::uint64_t revision;
     Clock::time_point since;
-    std::string logged_problem = {};
+    std::optional<WebhookState> logged_state = {};
   };
-  struct Answered {
+  struct Delivery {
     std::weak_ptr<WebhookBacklog> backlog;  // It has expired if the lease was lost meanwhile.
     task::TaskId task;
+    bool has_shared_place;
+  };
+  struct Answered {
+    Delivery delivery;
     io::curl::Poster::Answer answer;
-    bool is_quick, had_shared_place;
+    bool is_quick;
   };
 
   void run(const std::stop_token& stop);
   // Waits for something to do, and returns whether that includes reading the webhooks.
   bool wait(const std::stop_token& stop);
+  // These are the steps of a round. A webhook whose step fails is dropped, and taken again later.
   void take_answers();
   void read_webhooks();
-  [[nodiscard]] std::string problem_of(const store::Webhook& webhook) const;
-  void take_if_free(const store::Webhook& webhook);
-  // Saves, loads and sends as far as is due. Returns false if the webhook is no longer held.
-  base::Result<bool> serve(Held& held);
-  void send(const std::shared_ptr<WebhookBacklog>& backlog, WebhookBacklog::Message message);
-  [[nodiscard]] bool can_deliver(const store::Webhook& webhook) const;
+  void save();
+  void read_streams();
+  void read_retries();
+  void deliver();
+
+  void log_problem(const store::Webhook& webhook, Seen& seen) const;
+  [[nodiscard]] bool should_take(const store::Webhook& webhook) const;
+  void begin_deliveries(Held& held, std::vector<Delivery>& deliveries);
+  // Returns false if the delivery has not gone out.
+  bool send(const Delivery& delivery,
+            const base::Result<std::map<task::TaskId, std::string>>& events);
   [[nodiscard]] Clock::duration quick_time() const { return options_.timeout / 8; }
 
   const WebhookOptions options_;
-  const WebhookBacklog::Dependencies deps_;
-  const WebhookSigner& signer_;
+  const Dependencies deps_;
   const std::string name_;  // It identifies this process as a holder.
 
   // Only the thread uses these members. The keys are the ids of webhooks.
   std::map<std::string, Held> held_;
   std::map<std::string, Seen> seen_;
-  Clock::time_point read_at_{};
+  Clock::time_point read_at_{}, saved_at_{};
   std::size_t shared_under_way_ = 0;
   bool wants_another_round_ = false;
 

@@ -12,11 +12,18 @@ using namespace std::chrono_literals;
 
 constexpr std::array<std::chrono::seconds, 8> kRetryDelays = {5s, 30s, 5min, 30min,
                                                               2h, 5h,  10h,  24h};
-// The longest pauses of a whole webhook: for a receiver that is down, and after Retry-After.
-constexpr std::chrono::seconds kMaxProbePause{30}, kMaxRequestedPause{3600};
+// A whole webhook pauses after the status 429, and for as long as Retry-After says.
+constexpr std::chrono::seconds kMinRequestedPause{1}, kMaxRequestedPause{3600};
 constexpr std::uint64_t kFailuresOfReceiverDown = 3;
-// Beyond this many retries, further tasks stay in the stream, where they need no rows.
-constexpr std::uint64_t kMaxRetriesOfWebhook = 100'000;
+constexpr std::chrono::seconds kProbeInterval{30}, kMinOutage{60};
+constexpr std::size_t kMaxFailureBytes = 200;
+
+// The text can quote the receiver. One that the database refuses would spoil a shared commit.
+std::string plain_failure(std::string text) {
+  text.resize(std::min(text.size(), kMaxFailureBytes));
+  std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
+  return text;
+}
 
 }  // namespace
 
@@ -43,27 +50,31 @@ void note_answer(store::WebhookProgress& progress, const io::curl::Poster::Answe
   }
   progress.last_error_at = now;
   progress.last_error = status == 0
-                            ? "no answer: " + answer.failure
+                            ? "no answer: " + plain_failure(answer.failure)
                             : fmt::format("status {}{}", status,
                                           status / 100 == 3 ? ": redirects are not followed" : "");
   if (status == 410) progress.is_disabled = true;
   if (!is_unavailable) return;
 
-  std::chrono::seconds pause = std::min(answer.retry_after, kMaxRequestedPause);
-  // Deliveries that were under way when a pause began do not lengthen it.
-  const bool is_pausing = !may_send(progress, now);
-  if (!is_pausing && (is_first_try || is_receiver_down(progress))) ++progress.failures_in_a_row;
-  if (!is_pausing && is_receiver_down(progress)) {
-    const auto doublings =
-        std::min<std::uint64_t>(progress.failures_in_a_row - kFailuresOfReceiverDown, 8);
-    pause = std::max(pause, std::min(std::chrono::seconds(1 << doublings), kMaxProbePause));
-  }
-  if (pause.count() > 0 && (!is_pausing || now + pause > progress.paused_until))
-    progress.paused_until = now + pause;
+  if (is_first_try) ++progress.failures_in_a_row;
+  if (status != 429 && answer.retry_after.count() <= 0) return;
+  const base::Time until =
+      now + std::clamp(answer.retry_after, kMinRequestedPause, kMaxRequestedPause);
+  if (may_send(progress, now) || until > progress.paused_until) progress.paused_until = until;
 }
 
 bool is_receiver_down(const store::WebhookProgress& progress) {
   return progress.failures_in_a_row >= kFailuresOfReceiverDown;
+}
+
+bool would_end_outage(const store::WebhookProgress& progress, base::Time now) {
+  return is_receiver_down(progress) &&
+         std::chrono::abs(now - progress.last_delivered_at.value_or(base::Time())) >= kMinOutage;
+}
+
+bool is_probe_due(const store::WebhookProgress& progress, base::Time now) {
+  return is_receiver_down(progress) && progress.retries > 0 &&
+         std::chrono::abs(now - progress.last_error_at.value_or(now)) >= kProbeInterval;
 }
 
 bool may_send(const store::WebhookProgress& progress, base::Time now) {
@@ -77,8 +88,7 @@ bool has_due_retries(const store::Webhook& webhook, base::Time now) {
 }
 
 bool has_new_tasks(const store::Webhook& webhook) {
-  return webhook.progress.position < webhook.head &&
-         webhook.progress.retries < kMaxRetriesOfWebhook;
+  return webhook.progress.position < webhook.head;
 }
 
 }  // namespace zkp::cluster::gateway

@@ -6,7 +6,8 @@
 // Says when a webhook's deliveries are repeated, as pure functions.
 //
 // Each task has its own schedule, so a task that the receiver refuses holds up no other. The webhook
-// as a whole pauses only if the receiver asks for it, or is unavailable for several new tasks.
+// as a whole pauses only if the receiver asks for it. A receiver that seems to be down gets probes
+// in addition, so that the schedules do not delay the tasks once it is back.
 namespace zkp::cluster::gateway {
 
 // No retry is scheduled further ahead than this. A later one was written by a wrong clock.
@@ -22,12 +23,15 @@ bool is_delivered(const io::curl::Poster::Answer& answer);
 void note_answer(store::WebhookProgress& progress, const io::curl::Poster::Answer& answer,
                  bool is_first_try, base::Time now);
 
-// Returns whether the receiver seems to be down, so that one delivery at a time should probe it.
+// Returns whether the receiver has been unavailable for several new tasks, and for all since.
 bool is_receiver_down(const store::WebhookProgress& progress);
+// Returns whether a delivery that succeeds now ends an outage, so that all retries should be due.
+bool would_end_outage(const store::WebhookProgress& progress, base::Time now);
+// Returns whether a retry should be sent before its time.
+bool is_probe_due(const store::WebhookProgress& progress, base::Time now);
 // Returns false while the webhook is disabled or pauses.
 bool may_send(const store::WebhookProgress& progress, base::Time now);
 bool has_due_retries(const store::Webhook& webhook, base::Time now);
-// Returns whether the webhook should take tasks from the stream.
 bool has_new_tasks(const store::Webhook& webhook);
 
 }  // namespace zkp::cluster::gateway

@@ -30,8 +30,9 @@ base::Bytes WebhookSigner::derive(const std::string& seed) const {
   return base::from_hex(fingerprints_.compute(base::as_bytes("webhook secret " + seed))).value();
 }
 
-store::WebhookSecret WebhookSigner::make_secret(base::Random& random, base::Time now) const {
-  return {base::random_id(random), key_check_, now};
+store::WebhookSecret WebhookSigner::make_secret(const std::string& tag, base::Random& random,
+                                                base::Time now) const {
+  return {tag + base::random_id(random), key_check_, now};
 }
 
 std::string WebhookSigner::reveal(const store::WebhookSecret& secret) const {

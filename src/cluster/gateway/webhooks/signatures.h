@@ -16,7 +16,9 @@ class WebhookSigner {
   // REQUIRES: `fingerprints` outlives this object.
   explicit WebhookSigner(const Fingerprints& fingerprints);
 
-  [[nodiscard]] store::WebhookSecret make_secret(base::Random& random, base::Time now) const;
+  // The seed begins with `tag`, which identifies the request, and ends with random digits.
+  [[nodiscard]] store::WebhookSecret make_secret(const std::string& tag, base::Random& random,
+                                                 base::Time now) const;
   // Returns the text for the receiver, which begins with "whsec_".
   [[nodiscard]] std::string reveal(const store::WebhookSecret& secret) const;
   // Returns false if the secret was made with another key. Signatures would then not verify.

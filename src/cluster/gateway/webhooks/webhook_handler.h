@@ -2,8 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cluster/gateway/webhooks/destinations.h"
-#include "cluster/gateway/webhooks/signatures.h"
+#include "cluster/gateway/webhooks/health.h"
 #include "cluster/store/store.h"
 #include "io/http/message.h"
 
@@ -17,6 +16,7 @@ class WebhookHandler {
     store::Store& store;
     const WebhookDestinations& destinations;
     const WebhookSigner& signer;
+    const WebhookHealth& health;
     const base::Clock& clock;
     base::Random& random;
   };
@@ -31,14 +31,26 @@ class WebhookHandler {
   Reply rotate_secret(const Request& request) const;
   Reply resume(const Request& request) const;
 
+  [[nodiscard]] base::Result<std::vector<Problem>> problems_of(
+      const statement::ProjectId& project) const;
+  // Adds the metrics of one project's webhooks, or of all.
+  base::Status add_metrics(const std::optional<statement::ProjectId>& only,
+                           status::Metrics& metrics) const;
+
  private:
-  // Finds the webhook that the path names. Those of other projects are reported as not found.
-  [[nodiscard]] base::Result<store::Webhook> find(const Request& request) const;
+  // Webhooks of other projects are reported as not found.
+  [[nodiscard]] base::Result<store::Webhook> find(const Request& request,
+                                                  const std::string& id) const;
+  // Finds the webhook that the path names.
+  [[nodiscard]] base::Result<store::Webhook> find(const Request& request) const {
+    return find(request, request.parameter("webhook_id"));
+  }
+  // Returns a text that only the repetitions of this request share. Without an Idempotency-Key, there are none.
+  [[nodiscard]] base::Result<std::string> tag_of(const Request& request) const;
   [[nodiscard]] store::WebhookChange change_of(const Request& request) const;
-  [[nodiscard]] const char* state_of(const store::Webhook& webhook) const;
   [[nodiscard]] nlohmann::ordered_json describe(const store::Webhook& webhook) const;
-  [[nodiscard]] io::http::Response reply_with_secret(int status,
-                                                     const store::Webhook& webhook) const;
+  [[nodiscard]] io::http::Response reply_with_secret(int status, const store::Webhook& webhook,
+                                                     const std::string& tag) const;
 
   const Dependencies deps_;
 };

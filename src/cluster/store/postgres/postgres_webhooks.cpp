@@ -7,15 +7,17 @@ namespace {
 constexpr PgQuery kAddWebhook{
     "add_webhook",
     "WITH added AS (INSERT INTO webhooks (" ZKP_NEW_WEBHOOK_COLUMNS
-    ", stream_position) SELECT $1::text, $2::text, $3::text, $4::text, $5::text, $6::text, "
-    "$7::timestamptz, $8::text, $9::text, $10::timestamptz, $11::bigint "
+    ", stream_position, known_restore) SELECT $1::text, $2::text, $3::text, $4::text, $5::text, "
+    "$6::text, "
+    "$7::timestamptz, $8::text, $9::text, $10::timestamptz, $11::bigint, note_restore() "
     "WHERE has_room_for_webhook($2, $12) ON CONFLICT DO NOTHING RETURNING id), "
     "logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $7, $13::text, $2, $14::text FROM added) "
     "SELECT id FROM added UNION ALL SELECT id FROM webhooks WHERE id = $1"};
 constexpr PgQuery kWebhooks{"webhooks",
                             "SELECT " ZKP_WEBHOOK_COLUMNS
-                            ", stream_head(project) FROM webhooks w "
+                            ", stream_head(project), known_restore IS DISTINCT FROM (SELECT "
+                            "last_restore()) FROM webhooks w "
                             "WHERE $1::text IS NULL OR project = $1 ORDER BY created_at, id"};
 constexpr PgQuery kHasWebhooks{"has_webhooks", "SELECT FROM webhooks LIMIT 1"};
 
@@ -29,10 +31,11 @@ constexpr PgQuery kReplaceSecret{
     "replace_secret",
     LOGGED("UPDATE webhooks SET previous_seed = CASE key_check WHEN $7 THEN seed ELSE '' END, "
            "seed = $6, key_check = $7, seed_made_at = $8",
-           " AND seed <> $6", "")};
+           " AND left(seed, $9::bigint::int) <> left($6, $9::bigint::int)", "")};
 constexpr PgQuery kResumeWebhook{
     "resume_webhook", LOGGED("UPDATE webhooks SET is_disabled = false, paused_until = 'epoch', "
-                             "failures_in_a_row = 0, holder = '', revision = revision + 1",
+                             "failures_in_a_row = 0, holder = '', revision = revision + 1, "
+                             "known_restore = note_restore()",
                              "",
                              ", hastened AS (UPDATE webhook_retries SET due_at = $3 "
                              "WHERE webhook_id = (SELECT id FROM changed) AND due_at > $3)")};
@@ -44,17 +47,10 @@ constexpr PgQuery kResumeWebhook{
 constexpr PgQuery kDueRetries{"due_retries", RETRIES("due_at <= $2") " UNION ALL " RETRIES(
                                                  "due_at > $3") " ORDER BY 3 LIMIT $4"};
 #undef RETRIES
-constexpr PgQuery kUpdateWebhook{
-    "update_webhook",
-    "WITH updated AS (UPDATE webhooks SET revision = revision + 1, (holder, " ZKP_PROGRESS_COLUMNS
-    ") = ($3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) "
-    "WHERE id = $1 AND revision = $2 RETURNING id), "
-    "kept AS (INSERT INTO webhook_retries SELECT u.id, r.* FROM updated u, "
-    "unnest($15::text[]::uuid[], $16::bigint[], $17::timestamptz[]) r "
-    "ON CONFLICT (webhook_id, task_id) DO UPDATE "
-    "SET failures = excluded.failures, due_at = excluded.due_at), "
-    "done AS (DELETE FROM webhook_retries WHERE webhook_id = (SELECT id FROM updated) "
-    "AND task_id = ANY ($18::uuid[])) SELECT FROM updated"};
+constexpr PgQuery kUpdateWebhooks{
+    "update_webhooks",
+    "SELECT update_webhooks($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, "
+    "$16, $17::text[]::uuid[], $18, $19)"};
 
 Params params_of(const char* verb, const WebhookChange& change) {
   Params params;
@@ -92,8 +88,9 @@ class PostgresWebhooks final : public WebhookStore {
   }
   base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) override {
     Params params = params_of("replaced the secret of", change);
-    return write(kReplaceSecret,
-                 params.text(secret.seed).text(secret.key_check).time(secret.made_at));
+    return write(
+        kReplaceSecret,
+        params.text(secret.seed).text(secret.key_check).time(secret.made_at).count(kSeedTagBytes));
   }
   base::Status resume(const WebhookChange& change) override {
     return write(kResumeWebhook, params_of("resumed", change));
@@ -103,21 +100,32 @@ class PostgresWebhooks final : public WebhookStore {
     return database_.all<Retry>(read_retry, kDueRetries,
                                 Params().text(id).time(due.now).time(due.horizon).count(due.limit));
   }
-  base::Result<Outcome> update(const WebhookUpdate& update) override {
-    const WebhookProgress& to = update.progress;
-    Params params;
-    params.text(update.id).count(update.revision).text(update.holder);
-    params.count(to.position).count(to.retries).count(to.delivered).count(to.expired);
-    params.count(to.failures_in_a_row).flag(to.is_failing).flag(to.is_disabled);
-    params.time(to.paused_until).time(to.last_delivered_at).time(to.last_error_at);
-    params.text(to.last_error);
-    std::vector<Params> retries;
-    for (const Retry& retry : update.retries)
-      retries.emplace_back().text(retry.task.to_string()).count(retry.failures).time(retry.due_at);
+  base::Result<std::set<std::string>> update(const std::vector<WebhookUpdate>& updates) override {
+    std::vector<Params> webhooks, retries;
+    for (const WebhookUpdate& update : updates) {
+      const WebhookProgress& to = update.progress;
+      Params& row = webhooks.emplace_back();
+      row.text(update.id).count(update.revision).text(update.holder);
+      row.count(to.position).count(to.retries).count(to.delivered).count(to.expired);
+      row.count(to.failures_in_a_row).flag(to.is_failing).flag(to.is_disabled);
+      row.time(to.paused_until).time(to.last_delivered_at).time(to.last_error_at);
+      row.text(to.last_error).time(update.all_due_at);
+      const auto row_of = [&](const TaskId& task) -> Params& {
+        return retries.emplace_back().text(update.id).text(task.to_string());
+      };
+      for (const Retry& retry : update.retries)
+        row_of(retry.task).count(retry.failures).time(retry.due_at);
+      for (const TaskId& task : update.done) row_of(task).count(0).time(std::nullopt);
+    }
     using enum Params::Type;
-    params.columns(retries, {text, bigint, timestamptz}).ids(update.done);
-    ZKP_TRY(const Rows rows, run_separately(database_.pool, kUpdateWebhook, params));
-    return rows.empty() ? Outcome::superseded : Outcome::applied;
+    Params params;
+    params.columns(webhooks, {text, bigint, text, bigint, bigint, bigint, bigint, bigint, boolean,
+                              boolean, timestamptz, timestamptz, timestamptz, text, timestamptz});
+    params.columns(retries, {text, text, bigint, timestamptz});
+    ZKP_TRY(const Rows rows, run_separately(database_.pool, kUpdateWebhooks, params));
+    std::set<std::string> applied;
+    for (int row = 0; row < rows.count(); ++row) applied.insert(rows.text(row, 0));
+    return applied;
   }
 
  private:

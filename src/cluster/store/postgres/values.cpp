@@ -77,7 +77,7 @@ Params& Params::time(base::Time time) {
   return number((unix_ms - kEpochMs) * kMicroseconds);
 }
 
-Params& Params::flag(bool flag) { return add(flag ? "t" : "f", false); }
+Params& Params::flag(bool flag) { return add(std::string(1, flag ? '\1' : '\0'), true); }
 
 Params& Params::texts(const std::vector<std::string>& texts) {
   std::vector<Params> rows;

@@ -33,7 +33,13 @@ class Params {
   Params& reals(const std::vector<double>& numbers);
   // Adds one array for each column of the rows. The values of Type are PostgreSQL's oids.
   // REQUIRES: each row has values of these types.
-  enum class Type : std::uint16_t { bytea = 17, bigint = 20, text = 25, timestamptz = 1184 };
+  enum class Type : std::uint16_t {
+    boolean = 16,
+    bytea = 17,
+    bigint = 20,
+    text = 25,
+    timestamptz = 1184
+  };
   Params& columns(const std::vector<Params>& rows, const std::vector<Type>& types);
 
   [[nodiscard]] std::size_t size_bytes() const { return size_bytes_; }

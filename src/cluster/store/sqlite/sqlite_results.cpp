@@ -7,24 +7,32 @@
 namespace zkp::cluster::store::sqlite {
 namespace {
 
+base::Result<StreamPiece> read_piece(DbConnection& c, const StreamPlace& place, std::size_t limit) {
+  // While this query is open, the next one reads the same snapshot.
+  Query head(c, "SELECT max(head) FROM stream_heads WHERE project = ?", place.project);
+  ZKP_CHECK(head.next());
+  StreamPiece piece{.head = head.unsigned_number(0), .entries = {}};
+  constexpr const char* kSql =
+      "SELECT " ZKP_OUTLINE_COLUMNS("length") ", e.stream_position, e.tag "
+      "FROM stream_entries e CROSS JOIN tasks t ON t.id = e.task_id "
+      "WHERE e.project = ? AND e.stream_position >= ? ORDER BY e.stream_position LIMIT ?";
+  ZKP_TRY(piece.entries, c.all<StreamEntry>(read_stream_entry, kSql, place.project,
+                                            std::min(place.position, piece.head), limit));
+  return piece;
+}
+
 class SqliteResults final : public ResultStore {
  public:
   explicit SqliteResults(Database& database) : database_(database) {}
 
-  base::Result<StreamPiece> read(const ProjectId& project, std::uint64_t first,
-                                 std::size_t limit) override {
-    return database_.read([&](DbConnection& c) -> base::Result<StreamPiece> {
-      // While this query is open, the next one reads the same snapshot.
-      Query head(c, "SELECT max(head) FROM stream_heads WHERE project = ?", project);
-      ZKP_CHECK(head.next());
-      StreamPiece piece{.head = head.unsigned_number(0), .entries = {}};
-      constexpr const char* kSql =
-          "SELECT " ZKP_OUTLINE_COLUMNS("length") ", e.stream_position, e.tag "
-          "FROM stream_entries e CROSS JOIN tasks t ON t.id = e.task_id "
-          "WHERE e.project = ? AND e.stream_position >= ? ORDER BY e.stream_position LIMIT ?";
-      ZKP_TRY(piece.entries, c.all<StreamEntry>(read_stream_entry, kSql, project,
-                                                std::min(first, piece.head), limit));
-      return piece;
+  base::Result<std::vector<StreamPiece>> read(const std::vector<StreamPlace>& places,
+                                              std::size_t limit) override {
+    return database_.read([&](DbConnection& c) -> base::Result<std::vector<StreamPiece>> {
+      std::vector<StreamPiece> pieces;
+      for (const StreamPlace& place : places) {
+        ZKP_TRY(pieces.emplace_back(), read_piece(c, place, limit));
+      }
+      return pieces;
     });
   }
 

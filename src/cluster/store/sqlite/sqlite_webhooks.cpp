@@ -11,6 +11,32 @@ base::Status log_if_changed(DbConnection& connection, const char* verb,
                                  text_of_webhook_change(verb, change)});
 }
 
+base::Status make_all_due(DbConnection& c, const std::string& id, base::Time time) {
+  return c.run("UPDATE webhook_retries SET due_at = ?2 WHERE webhook_id = ?1 AND due_at > ?2", id,
+               time);
+}
+
+base::Result<Outcome> apply_update(DbConnection& c, const WebhookUpdate& update) {
+  const WebhookProgress& to = update.progress;
+  ZKP_CHECK(c.run("UPDATE webhooks SET revision = revision + 1, (holder, " ZKP_PROGRESS_COLUMNS
+                  ") = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE id = ? AND revision = ?",
+                  update.holder, to.position, to.retries, to.delivered, to.expired,
+                  to.failures_in_a_row, to.is_failing, to.is_disabled, to.paused_until,
+                  to.last_delivered_at, to.last_error_at, to.last_error, update.id,
+                  update.revision));
+  if (!c.changed()) return Outcome::superseded;
+  for (const Retry& retry : update.retries) {
+    ZKP_CHECK(c.run("INSERT OR REPLACE INTO webhook_retries VALUES (?, ?, ?, ?)", update.id,
+                    retry.task.to_string(), retry.failures, retry.due_at));
+  }
+  for (const TaskId& done : update.done) {
+    ZKP_CHECK(c.run("DELETE FROM webhook_retries WHERE webhook_id = ? AND task_id = ?", update.id,
+                    done.to_string()));
+  }
+  if (update.all_due_at) ZKP_CHECK(make_all_due(c, update.id, *update.all_due_at));
+  return Outcome::applied;
+}
+
 class SqliteWebhooks final : public WebhookStore {
  public:
   explicit SqliteWebhooks(Database& database) : database_(database) {}
@@ -36,7 +62,7 @@ class SqliteWebhooks final : public WebhookStore {
     return database_.all<Webhook>(
         read_webhook,
         "SELECT " ZKP_WEBHOOK_COLUMNS
-        ", (SELECT head FROM stream_heads h WHERE h.project = w.project) FROM webhooks w "
+        ", (SELECT head FROM stream_heads h WHERE h.project = w.project), 0 FROM webhooks w "
         "WHERE project = coalesce(?, project) ORDER BY created_at, id",
         project);
   }
@@ -50,10 +76,11 @@ class SqliteWebhooks final : public WebhookStore {
   }
   base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) override {
     return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
-      ZKP_CHECK(
-          c.run("UPDATE webhooks SET previous_seed = iif(key_check = ?4, seed, ''), seed = ?3, "
-                "key_check = ?4, seed_made_at = ?5 WHERE project = ?1 AND id = ?2 AND seed <> ?3",
-                change.project, change.id, secret.seed, secret.key_check, secret.made_at));
+      ZKP_CHECK(c.run(
+          "UPDATE webhooks SET previous_seed = iif(key_check = ?4, seed, ''), seed = ?3, "
+          "key_check = ?4, seed_made_at = ?5 WHERE project = ?1 AND id = ?2 "
+          "AND substr(seed, 1, ?6) <> substr(?3, 1, ?6)",
+          change.project, change.id, secret.seed, secret.key_check, secret.made_at, kSeedTagBytes));
       return log_if_changed(c, "replaced the secret of", change);
     });
   }
@@ -65,8 +92,7 @@ class SqliteWebhooks final : public WebhookStore {
                 change.project, change.id));
       if (!c.changed()) return {};
       ZKP_CHECK(log_if_changed(c, "resumed", change));
-      return c.run("UPDATE webhook_retries SET due_at = ?2 WHERE webhook_id = ?1 AND due_at > ?2",
-                   change.id, change.now);
+      return make_all_due(c, change.id, change.now);
     });
   }
 
@@ -80,26 +106,16 @@ class SqliteWebhooks final : public WebhookStore {
 #undef RETRIES
     return database_.all<Retry>(read_retry, kSql, id, due.now, due.horizon, due.limit);
   }
-  base::Result<Outcome> update(const WebhookUpdate& update) override {
-    return database_.write([&](DbConnection& c, Notifications&) -> base::Result<Outcome> {
-      const WebhookProgress& to = update.progress;
-      ZKP_CHECK(c.run("UPDATE webhooks SET revision = revision + 1, (holder, " ZKP_PROGRESS_COLUMNS
-                      ") = (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) WHERE id = ? AND revision = ?",
-                      update.holder, to.position, to.retries, to.delivered, to.expired,
-                      to.failures_in_a_row, to.is_failing, to.is_disabled, to.paused_until,
-                      to.last_delivered_at, to.last_error_at, to.last_error, update.id,
-                      update.revision));
-      if (!c.changed()) return Outcome::superseded;
-      for (const Retry& retry : update.retries) {
-        ZKP_CHECK(c.run("INSERT OR REPLACE INTO webhook_retries VALUES (?, ?, ?, ?)", update.id,
-                        retry.task.to_string(), retry.failures, retry.due_at));
-      }
-      for (const TaskId& done : update.done) {
-        ZKP_CHECK(c.run("DELETE FROM webhook_retries WHERE webhook_id = ? AND task_id = ?",
-                        update.id, done.to_string()));
-      }
-      return Outcome::applied;
-    });
+  base::Result<std::set<std::string>> update(const std::vector<WebhookUpdate>& updates) override {
+    return database_.write(
+        [&](DbConnection& c, Notifications&) -> base::Result<std::set<std::string>> {
+          std::set<std::string> applied;
+          for (const WebhookUpdate& update : updates) {
+            ZKP_TRY(const Outcome outcome, apply_update(c, update));
+            if (outcome == Outcome::applied) applied.insert(update.id);
+          }
+          return applied;
+        });
   }
 
  private:

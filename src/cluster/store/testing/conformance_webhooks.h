@@ -67,10 +67,11 @@ TEST_P(StoreConformance, OnlyTheLatestRevisionOfAWebhookCanBeUpdated) {
   };
   const WebhookProgress progress{
       1, 2, 3, 4, 5, true, true, now_, due.due_at, later.due_at, "status 410"};
-  EXPECT_EQ(ok(webhooks.update({"one", 0, "a", progress, {misplaced, later, due}})),
-            Outcome::applied);
-  EXPECT_EQ(ok(webhooks.update({"one", 0, "b", {}, {{later.task, 0, now_}}, {due.task}})),
-            Outcome::superseded);
+  const auto applies = [&](const WebhookUpdate& update) {
+    return ok(webhooks.update({update})).contains(update.id);
+  };
+  EXPECT_TRUE(applies({"one", 0, "a", progress, {misplaced, later, due}}));
+  EXPECT_FALSE(applies({"one", 0, "b", {}, {{later.task, 0, now_}}, {due.task}, now_}));
   Webhook stored = ok(webhooks.list({})).at(0);
   EXPECT_EQ(stored.progress, progress);
   EXPECT_EQ(stored.holder, "a");
@@ -79,17 +80,46 @@ TEST_P(StoreConformance, OnlyTheLatestRevisionOfAWebhookCanBeUpdated) {
   EXPECT_EQ(due_now(), (std::vector{due, misplaced}));
 
   const Retry again{due.task, 2, now_ + hours(2)};
-  EXPECT_EQ(ok(webhooks.update({"one", 1, "a", progress, {again}, {misplaced.task}})),
-            Outcome::applied);
+  EXPECT_TRUE(applies({"one", 1, "a", progress, {again}, {misplaced.task}}));
   EXPECT_TRUE(due_now().empty());
   ok(webhooks.resume({stored.project, "one", kAnn, now_}));
   EXPECT_EQ(due_now().size(), 2U);
   stored = ok(webhooks.list({})).at(0);
   EXPECT_FALSE(stored.progress.is_disabled);
   EXPECT_EQ(stored.holder, "");
-  EXPECT_EQ(ok(webhooks.update({"one", 2, "a", progress})), Outcome::superseded);
+  EXPECT_FALSE(applies({"one", 2, "a", progress}));
   ok(webhooks.remove({stored.project, "one", kAnn, now_}));
   EXPECT_TRUE(due_now().empty());
+}
+
+TEST_P(StoreConformance, UpdatesOfManyWebhooksApplySeparately) {
+  using std::chrono::hours;
+  WebhookStore& webhooks = store_->webhooks();
+  const Retry later{submission().id, 1, now_ + hours(1)};
+  for (const char* id : {"a", "b", "c"}) ok(webhooks.add(webhook_named(id, now_), kAnn));
+  EXPECT_THAT(ok(webhooks.update({{"c", 0, "x", {.delivered = 3}, {later}, {}, now_},
+                                  {"gone", 0, "x", {}, {later}},
+                                  {"b", 7, "x", {.delivered = 2}, {later}},
+                                  {"a", 0, "y", {.delivered = 1}, {later}}})),
+              testing::ElementsAre("a", "c"));
+  const auto stored = ok(webhooks.list({}));
+  EXPECT_EQ(std::tuple(stored[0].holder, stored[0].progress.delivered, stored[0].first_retry_at),
+            std::tuple("y", 1U, later.due_at));
+  EXPECT_EQ(stored[1], webhook_named("b", now_));
+  EXPECT_EQ(std::tuple(stored[2].holder, stored[2].progress.delivered, stored[2].first_retry_at),
+            std::tuple("x", 3U, now_));
+}
+
+TEST_P(StoreConformance, SeveralStreamsAreReadAtOnce) {
+  for (int i = 0; i < 3; ++i) cancel(submit());
+  const ProjectId own = statement::kDefaultProject;
+  const auto pieces = ok(store_->results().read({{own, 3}, {{"other"}, 0}, {own, 0}}, 2));
+  std::vector<std::vector<std::uint64_t>> found;  // Each has the head, and then the positions.
+  for (const StreamPiece& piece : pieces) {
+    found.push_back({piece.head});
+    for (const StreamEntry& entry : piece.entries) found.back().push_back(entry.position);
+  }
+  EXPECT_EQ(found, (std::vector<std::vector<std::uint64_t>>{{3, 3}, {0}, {3, 1, 2}}));
 }
 
 }  // namespace zkp::cluster::store

@@ -308,9 +308,9 @@ class FaultyStore::Results final : public ResultStore {
  public:
   explicit Results(FaultyStore& owner) : owner_(owner), inner_(owner.store_.results()) {}
 
-  base::Result<StreamPiece> read(const ProjectId& project, std::uint64_t first,
-                                 std::size_t limit) override {
-    return FORWARD(read(project, first, limit));
+  base::Result<std::vector<StreamPiece>> read(const std::vector<StreamPlace>& places,
+                                              std::size_t limit) override {
+    return FORWARD(read(places, limit));
   }
   base::Result<std::map<ProjectId, std::uint64_t>> heads(
       const std::vector<ProjectId>& projects) override {
