@@ -2,12 +2,15 @@
 
 #include <fmt/format.h>
 
+#include "base/shortened.h"
+
 namespace zkp::base {
 
 std::string pointer_to(std::string_view parent, std::string_view member) {
+  constexpr std::size_t kMaxMemberBytes = 200;
   std::string pointer(parent);
   pointer += '/';
-  for (const char c : member) {
+  for (const char c : shortened(member, kMaxMemberBytes)) {
     if (c == '~') {
       pointer += "~0";
     } else if (c == '/') {

@@ -97,6 +97,16 @@ def test_a_submission_waits_for_a_network_that_starts(data, tmp_path, closed_por
             assert stop(service) == 0
 
 
+def test_one_command_replaces_the_key_of_a_built_in_circuit(data):
+    with dev(data) as service:
+        api, keys = service.api(), set()
+        for _ in range(2):
+            assert prove(api, tiny_task(1))["status"] == "completed"
+            keys.add(api.send("GET", "/api/v1/circuits/test/1/verification_key.json")[1])
+            run(ZKP, "cluster", "replace-key", "test/1", "--data-dir", data)
+        assert len(keys) == 2
+
+
 def test_each_accepted_task_completes_once_after_kill_9(data):
     with dev(data) as service:
         api = service.api()

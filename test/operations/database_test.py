@@ -78,6 +78,25 @@ class Backups(Operated):
         self.assertEqual(receiver.paths, ["/new", "/kept"])
         self.assertEqual(self.api.get(f"/api/v1/webhooks/{removed}")["state"], "restored")
 
+    def test_the_key_of_a_built_in_circuit_is_replaced_while_the_network_runs(self):
+        self.up()
+        self.cluster("remove", "worker-2")
+        first = self.completes(self.accepted())["result"]
+        self.assertNotEqual(self.zkp(self.api, "cluster", "replace-key", "test/9", "--database", self.cluster.database).returncode, 0)
+        self.assertIn("zkp worker forget-key test/1", self.operator("cluster", "replace-key", "test/1"))
+        task = self.accepted()
+        self.waits_for(task, "declined")
+        self.zkp_ok(self.api, "worker", "forget-key", "test/1", "--data-dir", self.cluster.folder / "worker-1")
+        second = self.completes(task)["result"]
+
+        def verifies(result):
+            body = {"circuit_type": "test/1", "proof": result["proof"], "public_signals": result["public_signals"]}
+            return self.api.call("POST", "/api/v1/verify?allow_insecure_setup=true", json.dumps(body).encode())["verified"]
+
+        self.assertEqual([verifies(first), verifies(second)], [False, True])
+        self.assertIn("discarded the key of test/1", self.operator("keys", "log"))
+        self.assertEqual(self.problems(), [])
+
     def test_a_name_that_a_restore_has_lost_can_have_another_circuit(self):
         self.up()
         dump = self.cluster.dump()

@@ -1,5 +1,6 @@
 """Measures what webhooks cost, and how long a good event waits: scripts/ci faults operations --webhooks"""
 
+import contextlib
 import json
 import os
 import threading
@@ -11,7 +12,7 @@ from harness.operated import TINY, Operated
 from harness.server import Handler, Server
 
 REFUSED = 1000
-ROUNDS = 10
+ROUNDS = 5
 
 
 class Receiver(Handler):
@@ -65,11 +66,12 @@ class Webhooks(Operated):
 
     def database_costs(self):
         """The writing transactions and the milliseconds of CPU so far."""
-        transactions = int(self.sql("SELECT pg_snapshot_xmax(pg_current_snapshot())"))
         main = self.cluster.pid("postgres")
-        children = Path(f"/proc/{main}/task/{main}/children").read_text().split()
-        ticks = sum(sum(map(int, Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:15])) for pid in [main, *children])
-        return transactions, 1000 * ticks / os.sysconf("SC_CLK_TCK")
+        ticks = 0
+        for pid in [*Path(f"/proc/{main}/task/{main}/children").read_text().split(), main]:
+            with contextlib.suppress(OSError):  # The time of a child that has just ended counts for the main process.
+                ticks += sum(map(int, Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:15]))
+        return int(self.sql("SELECT pg_snapshot_xmax(pg_current_snapshot())")), 1000 * ticks / os.sysconf("SC_CLK_TCK")
 
     def costs_of_rounds(self, projects, deliveries):
         """In each round, each project finishes one task. The rounds are so far apart that the webhooks fall idle."""

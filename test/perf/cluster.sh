@@ -1,17 +1,16 @@
 #!/usr/bin/env bash
 # How much of the provers' speed a cluster of scripts/cluster reaches, and where its processor time goes.
 #
-#   test/perf/cluster.sh [ROUNDS [SECONDS [DEPTH]]]     default 5 rounds, with 15 s for each side
+#   test/perf/cluster.sh [ROUNDS [SECONDS [MILLISECONDS]]]     default 5 rounds, with 15 s for each side
 #
-# In each round, one prover for each core runs alone, and then the cluster. No key is prepared. The circuit is merkle_proof,
-# by default of the depth whose proof takes about 100 ms on one thread. Above 64, it is merkle_tree with DEPTH leaves.
-# Prints the medians of the rounds, and their ranges.
-# The provers alone verify their proofs, but calculate no witnesses. Run nothing else meanwhile.
+# The circuit is a Merkle path in circom, so deep that witness and proof take about MILLISECONDS (65) on one thread. In each
+# round, one prover for each core runs alone, and then the cluster proves the registered circuit. No key is prepared.
+# Prints the medians of the rounds, and their ranges. Run nothing else meanwhile.
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$top"
-case ${1:-} in --help | -h) sed -n '2,9s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
-rounds=${1:-5} seconds=${2:-15} depth=${3:-}
+case ${1:-} in --help | -h) sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
+rounds=${1:-5} seconds=${2:-15} wanted_ms=${3:-65}
 cores=$(nproc)
 ((cores <= 4)) || { echo "the cluster has 4 slots, for $cores cores: use taskset -c 0,1 $0" >&2; exit 2; }
 source test/harness/temporary_cluster.sh
@@ -21,16 +20,23 @@ work=$cluster_scratch
 export ZKP_BIN_DIR=${ZKP_BIN_DIR:-$top/build/release/bin} ZKP_PREPARE_AFTER=0
 api=http://$(scripts/cluster address api-gateway)
 
-load() {
-  local task=(--circuit merkle_proof --depth "$depth")
-  if ((depth > 64)); then
-    jq -nc "{circuit_type: \"merkle_tree\", public_inputs: [1], private_inputs: [range(1; $depth)]}" >"$work/tree"
-    task=(--body "$work/tree")
-  fi
-  "$ZKP_BIN_DIR/zkp-load" --url "$api" "${task[@]}" "$@"
+zkp=$ZKP_BIN_DIR/zkp
+
+load() { "$ZKP_BIN_DIR/zkp-load" --url "$api" --body "$work/request" --concurrency 8 "$@"; }
+make_circuit() { # DEPTH
+  rm -rf "$work/path"
+  node --input-type=module -e '
+    import { toJson, writeFiles } from "./test/harness/files.mjs";
+    import { compileTextInto } from "./test/harness/programs.mjs";
+    import { merkleInputs, merkleSource } from "./test/perf/circuits.mjs";
+    const [folder, depth] = [process.argv[1], Number(process.argv[2])];
+    writeFiles(folder, { "input.json": toJson(merkleInputs(depth)) });
+    compileTextInto(folder, "path", merkleSource(depth), "--O1");' "$work/path" "$1"
+  "$zkp" groth16 setup "$work/path/path.r1cs" "$work/path/path.zkey" >/dev/null 2>&1
+  jq -c '{circuit_type: "path", inputs: .}' "$work/path/input.json" >"$work/request"
 }
-prove() { # RUNS: prints the median time of a proof
-  "$ZKP_BIN_DIR/zkp" bench groth16 --request "$work/request" --threads 1 --runs "$1" --json | jq .seconds
+prove() { # RUNS: prints the median time of a witness with its proof
+  "$zkp" bench timing "$work"/path/{path.zkey,path_js/path.wasm,input.json} --threads 1 --runs "$1" --json | jq '.seconds[0]'
 }
 record() { jq -nc --arg figure "$1" "{\$figure, value: ($2)}" >>"$work/figures"; }
 
@@ -66,7 +72,7 @@ measure_provers() {
 measure_cluster() {
   local before after tasks rate kind TIMEFORMAT='%U + %S'
   before=$(ticks)
-  { time load --concurrency 8 --duration "$seconds" --json >"$work/load"; } 2>"$work/load-time"
+  { time load --duration "$seconds" --json >"$work/load"; } 2>"$work/load-time"
   after=$(ticks)
   tasks=$(jq .tasks.completed "$work/load") rate=$(jq .completed_per_second "$work/load")
   record "cluster, tasks/s" "$rate"
@@ -78,29 +84,26 @@ measure_cluster() {
   done
 }
 
-for depth in ${depth:-4 8 10 12 16 20 26 33}; do
-  load --print-body >"$work/request"
-  jq -n "{depth: $depth, seconds: $(prove 7)}"
-done | jq -rs 'min_by(.seconds / 0.1 | log | fabs) | "\(.depth) \(.seconds * 1000 | round)"' >"$work/chosen"
-read -r depth proof_ms <"$work/chosen"
+depth=10
+for _ in 1 2; do
+  make_circuit "$depth"
+  depth=$(jq -n "$depth * $wanted_ms / 1000 / $(prove 7) | round | [., 1] | max")
+done
+make_circuit "$depth"
+proof_ms=$(jq -n "$(prove 7) * 1000 | round")
 runs=$((1000 * seconds / proof_ms + 1))
-load --print-body >"$work/request"
 echo "depth $depth: $proof_ms ms for a proof; $cores cores"
 
-start_cluster() {
-  scripts/cluster up >"$work/up" 2>&1 || { cat "$work/up"; exit 1; }
-  ZKP_API_KEY=$(scripts/cluster key)
-  export ZKP_API_KEY
-  load --concurrency 8 --count $((8 + 4000 / proof_ms)) >/dev/null # makes the key, and opens the connections to the database
-}
+scripts/cluster up >"$work/up" 2>&1 || { cat "$work/up"; exit 1; }
+ZKP_API_KEY=$(scripts/cluster key)
+export ZKP_API_KEY
+"$zkp" circuit add path --url "$api" --wasm "$work/path/path_js/path.wasm" --zkey "$work/path/path.zkey" >/dev/null 2>&1
+load --count $((16 + 8000 / proof_ms)) --duration 600 >/dev/null # loads the files, and opens the connections to the database
 
 for round in $(seq "$rounds"); do
   echo "round $round of $rounds"
-  start_cluster
   measure_provers
   measure_cluster
-  scripts/cluster down --now >/dev/null
-  find "$ZKP_CLUSTER_DIR" -mindepth 1 -delete
 done
 jq -rs '
   def short: . * 10 | round / 10;

@@ -1097,6 +1097,24 @@ BEGIN
   RETURN FOUND;
 END $$;
 
+-- CircuitStore::discard_key(). Returns the number of tasks that prevent it, or NULL if there is no such built-in circuit. The
+-- lock keeps the leader from claiming a task meanwhile.
+CREATE OR REPLACE FUNCTION discard_key(circuit text, now timestamptz, author text, change text) RETURNS bigint
+LANGUAGE plpgsql AS $$
+DECLARE
+  in_flight bigint;
+BEGIN
+  PERFORM pg_advisory_xact_lock(7201, 1);
+  SELECT (SELECT count(*) FROM tasks t WHERE t.status IN ('assigned', 'running') AND t.circuit_id = circuit) INTO in_flight
+  FROM circuits c WHERE c.id = circuit AND c.project = '';
+  UPDATE circuits c SET ready = false, failure = '', key_digest = '', verification_key_json = ''
+  WHERE c.id = circuit AND c.ready AND in_flight = 0;
+  IF FOUND THEN
+    INSERT INTO audit_log (at, author, project, change) VALUES (now, author, 'default', change);
+  END IF;
+  RETURN in_flight;
+END $$;
+
 -- Fails the pending tasks of a circuit whose key cannot be made, and returns their ids. The lock waits for submissions that
 -- want a circuit, so their tasks fail here too. A later submission makes the circuit wanted again.
 CREATE OR REPLACE FUNCTION fail_circuit(acting_term bigint, failed_circuit text, code text, why text, now timestamptz)

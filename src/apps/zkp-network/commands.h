@@ -11,4 +11,10 @@ void add_keys_commands(CLI::App& app, cli::Chosen& chosen);
 void add_projects_commands(CLI::App& app, cli::Chosen& chosen);
 void add_storage_commands(CLI::App& app, cli::Chosen& chosen);
 
+// REQUIRES: add_cluster_commands() has added the groups of these commands.
+void add_built_in_key_commands(CLI::App& app, cli::Chosen& chosen);
+
+// The id of the worker of `zkp dev`, and the name of its folder.
+inline constexpr const char* kDevWorkerId = "worker-1";
+
 }  // namespace zkp::apps

@@ -38,7 +38,6 @@ namespace {
 
 constexpr const char* kCoordinatorId = "coordinator-1";
 constexpr const char* kInProcess = "in-process";
-constexpr const char* kWorkerId = "worker-1";
 
 struct DevOptions {
   std::string data_dir = cli::default_data_dir();
@@ -58,12 +57,12 @@ struct DevOptions {
 cluster::worker::WorkerOptions worker_options(const DevOptions& options,
                                               cluster::rpc::CoordinatorServer& server) {
   const std::uint64_t memory = cli::usable_memory_bytes();
-  return {.id = {kWorkerId},
+  return {.id = {kDevWorkerId},
           .version = base::version(),
           .slots = options.slots,
           .threads = cli::core_count(),
           .cores = cli::core_count(),
-          .data_dir = std::filesystem::path(options.data_dir) / kWorkerId,
+          .data_dir = std::filesystem::path(options.data_dir) / kDevWorkerId,
           .memory_bytes = memory,
           .key_memory_bytes = memory / 4,
           .key_disk_bytes = std::uint64_t{20} << 30,
@@ -87,10 +86,10 @@ base::Result<std::unique_ptr<cluster::ReceiptSigner>> open_receipts(
   }
   if (!std::filesystem::exists(folder / kReceiptCertificateFile, unknown)) {
     ZKP_TRY(const Authority authority, Authority::read(folder));
-    ZKP_CHECK(authority.certify_receipts({.role = Role::worker, .id = kWorkerId}, folder,
+    ZKP_CHECK(authority.certify_receipts({.role = Role::worker, .id = kDevWorkerId}, folder,
                                          valid_for(kCaLifetime)));
   }
-  return cluster::ReceiptSigner::open(folder, kWorkerId);
+  return cluster::ReceiptSigner::open(folder, kDevWorkerId);
 }
 
 base::Result<std::optional<cluster::SharedKey>> find_shared_key(
@@ -171,7 +170,7 @@ base::Status run_dev(const DevOptions& options, const cli::Environment& environm
               {}, {coordinator->sessions(), coordinator->administration(), *artifacts}));
   // Up to data format 4, the unrolled programs were outside the worker's folder and its limit.
   std::error_code absent;
-  std::filesystem::rename(folder / "programs", folder / kWorkerId / "programs", absent);
+  std::filesystem::rename(folder / "programs", folder / kDevWorkerId / "programs", absent);
   ZKP_TRY(auto worker,
           cluster::worker::Worker::start(
               worker_options(options, *server),

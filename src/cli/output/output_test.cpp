@@ -101,5 +101,13 @@ TEST(Progress, HasABar) {
   EXPECT_EQ(progress_text("setup", 0, {}, "points"), "setup  [--------------------]   0%  points");
 }
 
+TEST(Table, ShowsNoCharacterThatChangesTheDirectionOfText) {
+  EXPECT_EQ(printable("a\xe2\x80\xae"
+                      "b\xe2\x81\xa6"
+                      "c\xd8\x9c"
+                      "d\xe2\x80\x94"),
+            "a?b?c?d\xe2\x80\x94");
+}
+
 }  // namespace
 }  // namespace zkp::cli

@@ -18,12 +18,26 @@ std::size_t count_characters(std::string_view text) {
       std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
 }
 
+// Returns the size of the character at the start of the text if it changes the direction or the
+// line of what follows: U+061C, U+200E, U+200F, U+2028 to U+202E and U+2066 to U+2069. Otherwise 0.
+std::size_t layout_character_bytes(std::string_view text) {
+  if (text.starts_with("\xd8\x9c")) return 2;
+  const std::string_view first = text.substr(0, 3);
+  const auto is_in = [&](std::string_view low, std::string_view high) {
+    return first.size() == 3 && first >= low && first <= high;
+  };
+  return is_in("\xe2\x80\x8e", "\xe2\x80\x8f") || is_in("\xe2\x80\xa8", "\xe2\x80\xae") ||
+                 is_in("\xe2\x81\xa6", "\xe2\x81\xa9")
+             ? 3
+             : 0;
+}
+
 }  // namespace
 
 std::string printable(std::string_view text) {
   std::string shown;
   while (!text.empty()) {
-    const std::size_t control = base::control_character_bytes(text);
+    const std::size_t control = base::control_character_bytes(text) + layout_character_bytes(text);
     const bool is_space = text[0] == '\n' || text[0] == '\t';
     shown += is_space ? ' ' : control > 0 ? '?' : text[0];
     text.remove_prefix(std::max<std::size_t>(control, 1));

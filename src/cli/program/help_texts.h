@@ -95,9 +95,11 @@ zkp cluster status --coordinators 10.0.0.1:9090 --certificates certs/operator
 zkp cluster add coordinator-4=10.0.0.4:7000/10.0.0.4:9090/10.0.0.4:8090
 zkp cluster remove coordinator-3
 zkp cluster transfer coordinator-2
+zkp cluster replace-key merkle_tree/3,2 --database postgresql:///zkp
 zkp worker list --coordinators 10.0.0.1:9090 --certificates certs/operator
 zkp worker drain worker-2
 zkp worker release worker-2
+zkp worker forget-key merkle_tree/3,2 --data-dir /var/lib/zkp/worker
 zkp keys create --project shop --role submit --label "web server"
 zkp keys list --database postgresql:///zkp
 zkp keys revoke "$KEY_ID"

@@ -1,6 +1,9 @@
 #include <array>
+#include <atomic>
+#include <mutex>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -19,6 +22,48 @@ namespace asio = boost::asio;
 // The number of threads for proofs limits the size of the verifier's batches.
 constexpr std::size_t kWorkThreads = 16, kProofThreads = 128, kWatchThreads = 2;
 
+// A pool that starts its threads when they are first needed, because each reserves megabytes for
+// its stack. Thread-safe.
+class GrowingPool {
+ public:
+  explicit GrowingPool(std::size_t max_threads) : max_threads_(max_threads) {}
+
+  void post(EventLoop::Task call) {
+    const std::lock_guard lock(mutex_);
+    if (is_stopped_) return;
+    const std::size_t open_calls = ++open_calls_;
+    asio::post(pool_, [this, call = std::move(call)] {
+      call();
+      --open_calls_;
+    });
+    if (open_calls <= added_.size() + 1 || added_.size() + 1 == max_threads_) return;
+    try {
+      added_.emplace_back([this] { pool_.attach(); });
+    } catch (
+        const std::
+            system_error&) {  // NOLINT(bugprone-empty-catch): the other threads serve the call.
+    }
+  }
+  void stop() {
+    const std::lock_guard lock(mutex_);
+    is_stopped_ = true;
+    pool_.stop();
+  }
+  // REQUIRES: stop() has been called.
+  void join() {
+    added_.clear();
+    pool_.join();
+  }
+
+ private:
+  const std::size_t max_threads_;
+  std::mutex mutex_;
+  bool is_stopped_ = false;
+  std::atomic<std::size_t> open_calls_ = 0;
+  asio::thread_pool pool_{1};
+  std::vector<std::jthread> added_;
+};
+
 class ThreadedLoop final : public EventLoop {
  public:
   ThreadedLoop() : thread_([this] { loop_.run(); }) {}
@@ -36,7 +81,7 @@ class ThreadedLoop final : public EventLoop {
   }
 
   void run_blocking(Lane lane, Task call) override {
-    asio::post(lanes_.at(static_cast<std::size_t>(lane)), std::move(call));
+    lanes_.at(static_cast<std::size_t>(lane)).post(std::move(call));
   }
 
   [[nodiscard]] Moment now() const override { return std::chrono::steady_clock::now(); }
@@ -45,17 +90,16 @@ class ThreadedLoop final : public EventLoop {
     if (!thread_.joinable()) return;
     post([this] { loop_.stop(); });
     thread_.join();
-    for (asio::thread_pool& lane : lanes_) lane.stop();
-    for (asio::thread_pool& lane : lanes_) lane.join();
+    for (GrowingPool& lane : lanes_) lane.stop();
+    for (GrowingPool& lane : lanes_) lane.join();
   }
 
  private:
   asio::io_context loop_;
   asio::executor_work_guard<asio::io_context::executor_type> running_{loop_.get_executor()};
   // The pools are in the order of Lane: work, proofs, files and watch.
-  std::array<asio::thread_pool, 4> lanes_{asio::thread_pool(kWorkThreads),
-                                          asio::thread_pool(kProofThreads), asio::thread_pool(1),
-                                          asio::thread_pool(kWatchThreads)};
+  std::array<GrowingPool, 4> lanes_{GrowingPool(kWorkThreads), GrowingPool(kProofThreads),
+                                    GrowingPool(1), GrowingPool(kWatchThreads)};
   std::thread thread_;
 };
 

@@ -67,6 +67,23 @@ AuditEntry Deletion::audit_entry() const {
   return {at, author, name.project, "deleted " + list};
 }
 
+base::Status KeyDiscard::check(bool circuit_exists, std::uint64_t tasks_in_flight) const {
+  if (!circuit_exists) {
+    return base::Error{
+        base::ErrorCode::not_found,
+        fmt::format("the network has no key for a built-in circuit {}", circuit.to_string())};
+  }
+  if (tasks_in_flight == 0) return {};
+  return base::Error{
+      base::ErrorCode::conflict,
+      fmt::format("workers are running {} tasks with the key of {}. Let them end, or cancel them",
+                  tasks_in_flight, circuit.to_string())};
+}
+
+AuditEntry KeyDiscard::audit_entry() const {
+  return {at, author, statement::kDefaultProject, "discarded the key of " + circuit.to_string()};
+}
+
 base::Error no_circuit(const std::string& id_or_name) {
   return {base::ErrorCode::not_found, "there is no circuit " + id_or_name};
 }

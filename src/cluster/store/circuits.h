@@ -108,6 +108,16 @@ struct Deletion {
   [[nodiscard]] AuditEntry audit_entry() const;
 };
 
+struct KeyDiscard {
+  CircuitId circuit;
+  Author author = {};
+  base::Time at{};
+
+  // Returns the error of discard_key(), if any.
+  [[nodiscard]] base::Status check(bool circuit_exists, std::uint64_t tasks_in_flight) const;
+  [[nodiscard]] AuditEntry audit_entry() const;
+};
+
 // A function that returns one circuit fails with not_found if there is none. The circuits in lists
 // have no verification_key_json and no inputs, because these can be large.
 class CircuitStore {
@@ -205,6 +215,10 @@ class CircuitStore {
   virtual base::Result<std::vector<Circuit>> wanted_circuits() = 0;
   // Stores the key of a built-in circuit, unless it already has one. Returns the stored circuit.
   virtual base::Result<Circuit> publish_circuit(Term term, const Circuit& circuit) = 0;
+  // Takes the key from a built-in circuit, so that a worker makes a new one for its next task.
+  // Fails with not_found if the circuit has never been used, and with `conflict` while one of its
+  // tasks is in flight: that task's proof would look wrong under the new key.
+  virtual base::Status discard_key(const KeyDiscard& discard) = 0;
   // Records that no worker could make the key, fails the tasks that are waiting for it, and returns
   // their ids. The next submission makes the circuit wanted again.
   virtual base::Result<std::vector<TaskId>> fail_circuit(Term term, const CircuitId& id,

@@ -8,6 +8,8 @@ namespace {
 
 using Gap = ResultPage::Gap;
 constexpr std::size_t kMaxExaminedEntries = 1000;
+// A small page examines few entries, because each can have kilobytes of labels.
+constexpr std::uint64_t kMinBytesOfResult = 512;
 
 // Returns the place just before the first of these entries, which is the head if there are none.
 StreamCursor place_before(std::span<const StreamEntry> entries, const StreamPiece& piece) {
@@ -91,8 +93,9 @@ std::optional<PagePlan> plan_page(const StreamPiece& piece, const ResultRequest&
 }
 
 base::Result<ResultPage> read_results(Store& store, const ResultRequest& request) {
-  const std::size_t examined =
-      request.filter == ResultFilter() ? request.limit : kMaxExaminedEntries;
+  const std::size_t examined = std::clamp<std::uint64_t>(
+      request.max_bytes / kMinBytesOfResult, 1,
+      request.filter == ResultFilter() ? request.limit : kMaxExaminedEntries);
   const StreamPlace place{request.project, request.after ? request.after->position : 0};
   ZKP_TRY(const StreamPiece piece, read_piece(store.results(), place, examined + 1));
   const std::optional<PagePlan> plan = plan_page(piece, request);

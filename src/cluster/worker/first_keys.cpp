@@ -10,10 +10,23 @@
 
 namespace zkp::cluster::worker {
 
-base::Status FirstKeys::check(const statement::Shape& circuit, const std::string& key_digest) {
+std::filesystem::path FirstKeys::file_of(const statement::Shape& circuit) const {
   std::string name = circuit.id();  // An example is merkle_tree/3,2.
   std::ranges::replace(name, '/', ':');
-  const std::filesystem::path file = folder_ / name;
+  return folder_ / name;
+}
+
+base::Result<bool> FirstKeys::forget(const statement::Shape& circuit) {
+  std::error_code error;
+  const bool had_key = std::filesystem::remove(file_of(circuit), error);
+  if (!error) return had_key;
+  return base::Error{
+      base::ErrorCode::failed_precondition,
+      fmt::format("{}: cannot remove: {}", file_of(circuit).string(), error.message())};
+}
+
+base::Status FirstKeys::check(const statement::Shape& circuit, const std::string& key_digest) {
+  const std::filesystem::path file = file_of(circuit);
   const std::lock_guard lock(mutex_);
   const auto first = base::read_file(file);
   if (!first.ok()) {
@@ -25,8 +38,9 @@ base::Status FirstKeys::check(const statement::Shape& circuit, const std::string
   return base::Error{
       base::ErrorCode::conflict,
       fmt::format("{} has the key {}, but had {} before, so this worker does not decrypt inputs "
-                  "for it. If the cluster has a new database, remove first-keys in its folder",
-                  circuit.id(), key_digest, *first)};
+                  "for it. If an operator has replaced the key or the database, run `zkp worker "
+                  "forget-key {}` on this machine",
+                  circuit.id(), key_digest, *first, circuit.id())};
 }
 
 }  // namespace zkp::cluster::worker

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -13,7 +14,7 @@ namespace zkp::io::http {
 // owner can take everything. It is thread-safe.
 class Budget {
  public:
-  explicit Budget(std::uint64_t amount) : amount_(amount), eighth_(amount / 8), free_(amount) {}
+  explicit Budget(std::uint64_t amount) : amount_(amount), eighth_(amount / 8) {}
 
   // The amount that one request or connection has reserved, which the destructor releases. It is
   // not thread-safe. REQUIRES: the budget outlives it.
@@ -27,10 +28,17 @@ class Budget {
     // REQUIRES: nothing is reserved.
     void set_owner(std::string owner) { owner_ = std::move(owner); }
     // Reserves more. Returns false and changes nothing if too little is free.
-    [[nodiscard]] bool grow(std::uint64_t amount) {
-      if (!budget_.take(owner_, amount)) return false;
+    // With `share`, the owner must afterwards have at most this fraction of the budget.
+    [[nodiscard]] bool grow(std::uint64_t amount, double share = 1) {
+      if (!budget_.take(owner_, amount, share)) return false;
       held_ += amount;
       return true;
+    }
+    // Counts what is in use already and cannot be given up. Others get nothing while the budget is
+    // exceeded.
+    void overdraw(std::uint64_t amount) {
+      (void)budget_.take(owner_, amount, std::nullopt);
+      held_ += amount;
     }
     // Returns whether grow() would succeed if there were no other reservations.
     [[nodiscard]] bool could_grow(std::uint64_t amount) const {
@@ -48,18 +56,20 @@ class Budget {
   };
 
  private:
-  bool take(const std::string& owner, std::uint64_t amount) {
+  bool take(const std::string& owner, std::uint64_t amount, std::optional<double> share) {
     const std::lock_guard lock(mutex_);
     const auto used = used_.find(owner);
     const std::uint64_t then_used = (used == used_.end() ? 0 : used->second) + amount;
-    if (free_ < amount + (then_used > eighth_ ? eighth_ : 0)) return false;
-    free_ -= amount;
+    const bool fits = taken_ + amount + (then_used > eighth_ ? eighth_ : 0) <= amount_;
+    if (share && !(fits && static_cast<double>(then_used) <= *share * static_cast<double>(amount_)))
+      return false;
+    taken_ += amount;
     used_[owner] = then_used;
     return true;
   }
   void give_back(const std::string& owner, std::uint64_t amount) {
     const std::lock_guard lock(mutex_);
-    free_ += amount;
+    taken_ -= amount;
     const auto used = used_.find(owner);
     used->second -= amount;
     if (used->second == 0) used_.erase(used);
@@ -67,7 +77,7 @@ class Budget {
 
   const std::uint64_t amount_, eighth_;
   std::mutex mutex_;
-  std::uint64_t free_;
+  std::uint64_t taken_ = 0;
   std::map<std::string, std::uint64_t> used_;  // The key is the owner.
 };
 

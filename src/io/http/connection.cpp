@@ -7,6 +7,7 @@
 #include <boost/beast/core.hpp>
 #include <boost/beast/http.hpp>
 #include <fmt/chrono.h>
+#include <netinet/tcp.h>
 
 #include "base/hex.h"
 #include "base/log/log.h"
@@ -19,6 +20,13 @@ namespace {
 
 // A larger response counts towards its owner's memory.
 constexpr std::size_t kMaxFreeResponseBytes = 16 << 10;
+// Responses that are not read leave their owner room for new requests.
+constexpr double kShareOfResponses = 0.75;
+// A larger header counts too. It is held as bytes, by the parser, and in the request.
+constexpr std::size_t kMaxFreeHeaderBytes = 2 << 10, kMemoryPerHeaderByte = 3;
+// The kernel takes no more from us while it has this much that it could not send. It would
+// otherwise hold megabytes for each client that does not read.
+constexpr int kMaxUnsentBytes = 16 << 10;
 namespace asio = boost::asio;
 namespace beast = boost::beast;
 namespace wire = boost::beast::http;
@@ -138,6 +146,14 @@ Request request_of(const Message& message, const std::string& request_id, base::
   return request;
 }
 
+std::size_t header_bytes_of(const Request& request, std::string_view target) {
+  constexpr std::size_t kBytesPerEntry = 48;
+  std::size_t bytes = target.size() + kBytesPerEntry * request.query.size();
+  for (const auto& [name, value] : request.headers)
+    bytes += name.size() + value.size() + kBytesPerEntry;
+  return bytes;
+}
+
 Response overloaded(const Request& request) {
   return problem(503, "overloaded", "too many connections are open; try again later",
                  request.request_id);
@@ -186,6 +202,8 @@ Connection::Connection(asio::ip::tcp::socket socket, ServerContext& context, boo
     : stream_(std::move(socket)), context_(context), only_probes_(only_probes) {
   error_code ignored;
   stream_.socket().set_option(asio::ip::tcp::no_delay(true), ignored);
+  ::setsockopt(stream_.socket().native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &kMaxUnsentBytes,
+               sizeof kMaxUnsentBytes);
   peer_ = stream_.socket().remote_endpoint(ignored).address().to_string();
 }
 
@@ -265,24 +283,34 @@ Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
   const auto began = std::chrono::steady_clock::now();
   Request request = request_of(message, info.request_id, context_.random);
   request.peer = peer_;
+  request.memory = &context_.memory;
   const auto& options = context_.options;
   RequestBody body(stream_, buffer_, parser, context_.memory,
                    {options.max_body_bytes, options.body_timeout, options.min_bytes_per_second});
-  Response response = co_await respond(request, message.target(), body, info);
+  Budget::Reservation held(context_.memory);  // It has the header and the response.
+  Response response = co_await respond(request, message.target(), body, held, info);
   options.sites.add_headers(request, response);
   if (const auto key = request.header("Idempotency-Key"); key && key->size() <= kMaxEchoedBytes) {
     response.headers.emplace_back("Idempotency-Key", *key);
   }
   body.release();
   // A slow client keeps the response in memory, so that counts like a request's body.
-  if (response.body.size() > kMaxFreeResponseBytes &&
-      (response.is_repeatable || !request.owner.empty())) {
-    const base::Status kept = body.keep(response.body.size());
-    if (!kept.ok() && response.is_repeatable) {
-      response = problem_of(kept.error(), request.request_id);
+  if (const std::size_t size = response.body.size();
+      size > kMaxFreeResponseBytes && (response.is_repeatable || !request.owner.empty())) {
+    if (!response.is_repeatable && request.method != "GET") {
+      held.overdraw(size);
+    } else if (!held.grow(size, kShareOfResponses)) {
+      const bool can_fit = static_cast<double>(size) <=
+                           kShareOfResponses * static_cast<double>(options.max_memory_bytes);
+      response =
+          can_fit ? out_of_memory(request.request_id)
+                  : problem_of({base::ErrorCode::too_large,
+                                "the response needs more memory than the server has; ask for less"},
+                               request.request_id);
       options.sites.add_headers(request, response);
     }
   }
+  if (response.ends_connection) closing_ = true;
   Exchange exchange{.method = request.method, .route = info.route};
   const auto time_passed = [began] {
     return std::chrono::duration_cast<std::chrono::microseconds>(std::chrono::steady_clock::now() -
@@ -314,7 +342,8 @@ Awaitable<bool> Connection::serve(RequestParser& parser, ResponseInfo& info) {
 
 // Errors become problem+json responses.
 Awaitable<Response> Connection::respond(Request& request, std::string_view target,
-                                        RequestBody& body, ResponseInfo& info) {
+                                        RequestBody& body, Budget::Reservation& held,
+                                        ResponseInfo& info) {
   const std::size_t mark = target.find('?');
   request.path = target.substr(0, mark);
   auto query = parse_query(mark == std::string_view::npos ? "" : target.substr(mark + 1));
@@ -353,6 +382,12 @@ Awaitable<Response> Connection::respond(Request& request, std::string_view targe
     if (!found->route->is_probe && !reserve_connection(request.owner))
       co_return overloaded(request);
     body.set_owner(request.owner);
+    held.set_owner(request.owner);
+    const std::size_t header_bytes = header_bytes_of(request, target);
+    if (header_bytes > kMaxFreeHeaderBytes && !found->route->is_probe &&
+        !held.grow(kMemoryPerHeaderByte * header_bytes)) {
+      co_return out_of_memory(request.request_id);
+    }
     auto response = co_await handle(*found->route, request, body);
     co_return response.ok() ? *std::move(response)
                             : problem_of(response.error(), request.request_id);

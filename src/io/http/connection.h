@@ -50,7 +50,7 @@ class Connection {
   Awaitable<bool> serve_one();
   Awaitable<bool> serve(RequestParser& parser, ResponseInfo& info);
   Awaitable<Response> respond(Request& request, std::string_view target, RequestBody& body,
-                              ResponseInfo& info);
+                              Budget::Reservation& held, ResponseInfo& info);
   bool reserve_connection(const std::string& owner);
   Awaitable<base::Result<Response>> handle(const Router::Route& route, Request& request,
                                            RequestBody& body);

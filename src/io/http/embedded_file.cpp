@@ -19,6 +19,10 @@ const char* content_type_of(std::string_view name) {
   return "text/plain; charset=utf-8";
 }
 
+Awaitable<void> write_all(StreamWriter& out, std::string_view content) {
+  co_await out.write(content);
+}
+
 }  // namespace
 
 base::Result<Response> embedded_file(std::span<const EmbeddedFile> files, std::string_view name,
@@ -35,7 +39,11 @@ base::Result<Response> embedded_file(std::span<const EmbeddedFile> files, std::s
   if (request.header("If-None-Match").value_or("").contains(tag)) {
     response.status = 304;
   } else {
-    response.body = file->content;
+    // The file is not copied, so a client that reads slowly costs no memory.
+    response.stream_bytes = file->content.size();
+    response.stream = [content = file->content](StreamWriter& out) {
+      return write_all(out, content);
+    };
   }
   const std::string sources =
       scripts == Scripts::with_webassembly ? "'self' 'wasm-unsafe-eval'" : "'self'";

@@ -25,9 +25,8 @@ class FairPool::Threads {
 
   explicit Threads(Options options) : options_(std::move(options)), queues_(options_.lanes.size()) {
     for (std::size_t lane = 0; lane < queues_.size(); ++lane) {
-      for (std::size_t i = 0; i < options_.lanes[lane].threads; ++i) {
-        threads_.emplace_back([this, lane] { serve(lane); });
-      }
+      queues_[lane].threads = 1;
+      threads_.emplace_back([this, lane] { serve(lane); });
     }
   }
 
@@ -38,7 +37,7 @@ class FairPool::Threads {
     note_activity(owner);
     if (owner.lanes[lane].waiting.empty()) queues_[lane].owners.push_back(&owner);
     owner.lanes[lane].waiting.push_back(std::move(job));
-    queues_[lane].changed.notify_one();
+    wake_thread(lane);
   }
 
   void join() {
@@ -67,7 +66,7 @@ class FairPool::Threads {
   struct Queue {
     // These owners have waiting calls. The one that was served last is at the end.
     std::list<Owner*> owners;
-    std::size_t running = 0;
+    std::size_t running = 0, threads = 0;
     std::condition_variable changed;
   };
   struct Activity {
@@ -100,6 +99,21 @@ class FairPool::Threads {
       if (running < max_threads(**owner, lane)) best = owner;
     }
     return best;
+  }
+
+  // Further threads start when they are first needed, because each reserves megabytes for its stack.
+  void wake_thread(std::size_t lane) {
+    Queue& queue = queues_[lane];
+    if (choose(lane) == queue.owners.end()) return;
+    if (queue.running < queue.threads) return queue.changed.notify_one();
+    if (queue.threads == options_.lanes[lane].threads || is_ending_) return;
+    try {
+      threads_.emplace_back([this, lane] { serve(lane); });
+      ++queue.threads;
+    } catch (
+        const std::
+            system_error&) {  // NOLINT(bugprone-empty-catch): the lane's other threads serve the call.
+    }
   }
 
   void charge(Owner& owner, Seconds cost) {
@@ -141,7 +155,7 @@ class FairPool::Threads {
       ++queue.running;
       queue.owners.erase(chosen);
       if (!use.waiting.empty()) queue.owners.push_back(&owner);
-      if (choose(lane) != queue.owners.end()) queue.changed.notify_one();
+      wake_thread(lane);
       lock.unlock();
 
       std::exception_ptr thrown;

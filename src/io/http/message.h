@@ -19,6 +19,8 @@
 // Requests and responses as handlers see them.
 namespace zkp::io::http {
 
+class Budget;
+
 template <class T>
 using Awaitable = boost::asio::awaitable<T>;
 
@@ -38,8 +40,9 @@ struct Request {
   base::Trace trace;             // The trace comes from the client's `traceparent`, or is new.
   bool is_cross_origin = false;  // Whether it comes from another origin that CORS allows.
   // HttpServerOptions::admit sets `sender` and `owner`.
-  std::any sender;    // The identity of the sender, for the handlers.
-  std::string owner;  // Memory and the connection count towards this owner's quota (Budget).
+  std::any sender;           // The identity of the sender, for the handlers.
+  std::string owner;         // Memory and the connection count towards this owner's quota (Budget).
+  Budget* memory = nullptr;  // The server's memory, for what a streamed response holds.
 
   // These return the first header or query parameter with this name. Header names ignore case.
   [[nodiscard]] std::optional<std::string_view> header(std::string_view name) const;
@@ -90,8 +93,10 @@ struct Response {
   std::string body;
   std::string log_error;   // A description of what went wrong, for the log only.
   bool is_logged = false;  // The handler has logged it, so the server uses the debug level.
-  // The client can safely ask again. It then gets 503 if a large body does not fit into the memory.
+  // The client can safely ask again, as after any GET. It then gets 503 if a large body does not fit
+  // into the memory.
   bool is_repeatable = false;
+  bool ends_connection = false;
   // If set, this writes the body and ends the response by returning. It must not use the request.
   std::function<Awaitable<void>(StreamWriter&)> stream;
   // The size of the stream, if it is known. The connection is closed if the stream is shorter.

@@ -4,10 +4,15 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "base/shortened.h"
+
 namespace zkp::io::http {
 namespace {
 
 using base::ErrorCode;
+
+// No text of ours is this long, so only what it quotes of a request is cut.
+constexpr std::size_t kMaxTextBytes = 2000;
 
 // `code` is used instead of the error's own code, because HTTP needs more codes than ErrorCode has.
 Response problem_with(int status, const std::string& code, const base::Error& error,
@@ -17,12 +22,13 @@ Response problem_with(int status, const std::string& code, const base::Error& er
   nlohmann::ordered_json body{{"type", "urn:zkp:problem:" + code},
                               {"title", title},
                               {"status", status},
-                              {"detail", error.message},
+                              {"detail", base::shortened(error.message, kMaxTextBytes)},
                               {"request_id", request_id}};
   if (error.reason != base::Reason::none) body["reason"] = name_of(error.reason);
   if (error.subject != base::Subject::none) body["subject"] = name_of(error.subject);
   for (const auto& place : error.details) {
-    body["errors"].push_back({{"pointer", place.pointer}, {"detail", place.detail}});
+    body["errors"].push_back({{"pointer", base::shortened(place.pointer, kMaxTextBytes)},
+                              {"detail", base::shortened(place.detail, kMaxTextBytes)}});
   }
   Response response{.status = status, .content_type = "application/problem+json"};
   // The message may quote the client's text, cut within a character. Invalid UTF-8 is replaced.
@@ -73,7 +79,16 @@ Response problem_of(const base::Error& error, const std::string& request_id) {
   const base::Error shown{error.code, has_advice ? what : what + "; the server's log says why",
                           is_service_failure ? error.reason : base::Reason::none};
   Response response = problem_with(status, base::name_of(error.code), shown, request_id);
-  response.log_error = fmt::format("{}: {}", base::name_of(error.code), error.message);
+  response.log_error = fmt::format("{}: {}", base::name_of(error.code),
+                                   base::shortened(error.message, kMaxTextBytes));
+  return response;
+}
+
+Response out_of_memory(const std::string& request_id) {
+  Response response = problem_of(
+      {ErrorCode::unavailable, "too much memory is in use by other requests; try again later"},
+      request_id);
+  response.ends_connection = true;
   return response;
 }
 

@@ -17,4 +17,7 @@ Response problem_of(const base::Error& error, const std::string& request_id);
 Response problem(int status, const std::string& code, const std::string& detail,
                  const std::string& request_id);
 
+// Returns the response for a request that the server has no memory for. It ends the connection.
+Response out_of_memory(const std::string& request_id);
+
 }  // namespace zkp::io::http

@@ -36,7 +36,7 @@ struct HttpServerOptions {
   std::chrono::milliseconds probe_timeout{2'000};  // The header_timeout of those connections.
   std::uint32_t max_header_bytes = 16 << 10;
   std::uint64_t max_body_bytes = 5 << 20;  // Streamed routes have their own limits.
-  // The memory for all request bodies and what handlers keep of them. Above it, requests get 503.
+  // The memory for requests, for what handlers keep, and for responses. Above it, requests get 503.
   std::uint64_t max_memory_bytes = 384 << 20;
   std::chrono::milliseconds header_timeout{30'000};  // The time to receive a request's header.
   // The timeout between two requests. While more than half of max_connections are open,

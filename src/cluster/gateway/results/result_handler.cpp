@@ -18,8 +18,10 @@ using store::ResultPage;
 
 // A long poll returns after this many pages without a match, although the stream has more.
 constexpr int kMaxSkippedPages = 10;
-// A slow client keeps one page of events in memory.
-constexpr std::uint64_t kMaxEventPageBytes = 256 << 10;
+// A slow client keeps one page of events in memory. Pages grow as the client reads them, but only
+// while its project has little of the memory.
+constexpr std::uint64_t kMaxEventPageBytes = 256 << 10, kGrowthOfPages = 4;
+constexpr double kShareForLargePages = 0.25;
 
 std::chrono::milliseconds time_until(steady_clock::time_point end) {
   return std::chrono::ceil<std::chrono::milliseconds>(end - steady_clock::now());
@@ -73,6 +75,8 @@ base::Result<ResultHandler::Reader> ResultHandler::reader_of(const Request& requ
 
 base::Result<ResultHandler::Piece> ResultHandler::read_piece(Reader& reader) const {
   store::ResultRequest& request = reader.request;
+  if (reader.stream != nullptr && !reader.stream->hold(request.max_bytes, kShareForLargePages))
+    request.max_bytes = EventStream::kFreeBytes;
   ResultPage page;
   if (!request.after && reader.begins_now) {
     ZKP_TRY(page.next, end_of_stream(deps_.store.results(), request.project));
@@ -89,19 +93,35 @@ base::Result<ResultHandler::Piece> ResultHandler::read_piece(Reader& reader) con
   for (const auto& [place, task] : page.results) {
     ZKP_TRY(const ordered_json json, writer.write(task));
     const std::string cursor = write_stream_cursor(place, request.project);
-    piece.text += reader.wants_events
-                      ? EventStreams::event("result", json, cursor)
-                      : fmt::format(R"({}{{"cursor":"{}","task":{}}})",
-                                    piece.text.empty() ? "" : ",", cursor, json_text(json));
+    const std::string text =
+        reader.stream != nullptr
+            ? EventStreams::event("result", json, cursor)
+            : fmt::format(R"({}{{"cursor":"{}","task":{}}})", piece.text.empty() ? "" : ",", cursor,
+                          json_text(json));
+    // The store has only estimated the size.
+    if (!piece.text.empty() && piece.text.size() + text.size() > request.max_bytes) {
+      request.after = shown;
+      reader.has_more = true;
+      break;
+    }
+    piece.text += text;
     shown = place;
   }
-  if (reader.wants_events && shown != page.next) piece.text += cursor_event(reader.cursor());
+  if (reader.stream == nullptr) return piece;
+  if (shown != request.after) piece.text += cursor_event(reader.cursor());
+  piece.text.shrink_to_fit();
+  if (!reader.stream->hold(piece.text.size()))
+    return Error{ErrorCode::unavailable,
+                 "too much memory is in use by other requests; try again later"};
+  request.max_bytes = std::min(request.max_bytes * kGrowthOfPages, kMaxEventPageBytes);
   return piece;
 }
 
 http::Awaitable<base::Result<ResultHandler::Piece>> ResultHandler::next(Reader& reader) {
-  auto piece = co_await deps_.lanes.run(Lane::heavy, reader.caller.project.value,
-                                        [&] { return read_piece(reader); });
+  // A project's event streams have a queue of their own, so that its requests do not wait for them.
+  const std::string owner =
+      reader.caller.project.value + (reader.stream != nullptr ? " events" : "");
+  auto piece = co_await deps_.lanes.run(Lane::heavy, owner, [&] { return read_piece(reader); });
   const base::Status allowed = co_await deps_.access.check_again(reader.caller);
   if (!allowed.ok()) co_return allowed.error();
   co_return piece;
@@ -132,8 +152,7 @@ http::Awaitable<ResultHandler::Reply> ResultHandler::page(const Request& request
   }
   co_return with_query_warnings(
       http::Response{.body = fmt::format(R"({{"results":[{}],"next_cursor":"{}","has_more":{}}})",
-                                         results, reader->cursor(), reader->has_more),
-                     .is_repeatable = true},
+                                         results, reader->cursor(), reader->has_more)},
       request, {"cursor", "from", "label", "circuit_type", "status", "limit", "wait"});
 }
 
@@ -141,8 +160,10 @@ http::Awaitable<ResultHandler::Reply> ResultHandler::events(const Request& reque
   const std::string last_id(request.header("Last-Event-ID").value_or(""));
   auto reader = reader_of(request, last_id.empty() ? cursor_of(request) : last_id);
   if (!reader.ok()) co_return reader.error();
-  reader->wants_events = true;
-  reader->request.max_bytes = kMaxEventPageBytes;
+  const auto stream = deps_.streams.open(request);
+  if (!stream) co_return stream.error();
+  reader->stream = stream->get();
+  reader->request.max_bytes = EventStream::kFreeBytes;
   // The first page is read before the response begins, so that a lost cursor gets its status.
   auto piece = co_await next(*reader);
   if (!piece.ok()) co_return piece.error();
@@ -151,8 +172,7 @@ http::Awaitable<ResultHandler::Reply> ResultHandler::events(const Request& reque
   const auto warnings =
       query_warnings(request, {"cursor", "from", "label", "circuit_type", "status"});
   if (!warnings.empty()) text.insert(0, EventStreams::event("warnings", {{"warnings", warnings}}));
-  co_return deps_.streams.open(
-      caller_of(request),
+  co_return (*stream)->respond(
       [this, first = *std::move(reader), text = std::make_shared<std::string>(std::move(text))](
           http::StreamWriter& out) { return follow(first, std::move(*text), out); });
 }
@@ -161,6 +181,8 @@ http::Awaitable<void> ResultHandler::follow(Reader reader, std::string text,
                                             http::StreamWriter& out) {
   const auto end = steady_clock::now() + options_.max_stream_time;
   while (co_await out.write(text) && !deps_.watch.closed() && steady_clock::now() < end) {
+    std::string().swap(text);
+    (void)reader.stream->hold(0);
     bool has_grown = reader.has_more;
     if (!has_grown) {
       has_grown = co_await deps_.watch.wait(reader.request.project, reader.request.after->position,

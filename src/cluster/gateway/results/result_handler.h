@@ -45,7 +45,7 @@ class ResultHandler {
     std::string request_id;
     store::ResultRequest request;
     bool begins_now = false;
-    bool wants_events = false;
+    EventStream* stream = nullptr;  // It is null for a reader of pages.
     bool has_more = false;
 
     [[nodiscard]] std::string cursor() const;

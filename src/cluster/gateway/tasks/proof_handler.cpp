@@ -211,15 +211,18 @@ http::Awaitable<ProofHandler::Reply> ProofHandler::events(const Request& request
   const auto id = task_id(request);
   if (!id.ok()) co_return id.error();
   const Caller& caller = caller_of(request);
+  const auto stream = deps_.streams.open(request);
+  if (!stream) co_return stream.error();
   const auto task = co_await find(caller, *id);
   if (!task.ok()) co_return task.error();
-  co_return deps_.streams.open(caller, [this, caller, id = *id](http::StreamWriter& out) {
-    return follow(caller, id, out);
+  co_return (*stream)->respond([this, caller, id = *id, &open = **stream](http::StreamWriter& out) {
+    return follow(caller, id, open, out);
   });
 }
 
 // Writes a server-sent event for each change of the task, until the task ends or the time is up.
-http::Awaitable<void> ProofHandler::follow(Caller caller, TaskId id, http::StreamWriter& out) {
+http::Awaitable<void> ProofHandler::follow(Caller caller, TaskId id, EventStream& stream,
+                                           http::StreamWriter& out) {
   const auto watcher = deps_.watch.watch(id, TaskWatch::WakeOn::any_change,
                                          co_await boost::asio::this_coro::executor);
   std::optional<task::Task> last_sent;
@@ -244,7 +247,8 @@ http::Awaitable<void> ProofHandler::follow(Caller caller, TaskId id, http::Strea
     }
     if (!text.empty()) {
       last_sent_at = steady_clock::now();
-      if (!co_await out.write(text)) co_return;
+      // The task is held beside its text. Without memory, the client connects again.
+      if (!stream.hold(2 * text.size()) || !co_await out.write(text)) co_return;
     }
     if (is_terminal(task->status)) co_return;
     last_sent = *task;

@@ -81,7 +81,8 @@ class ProofHandler {
   // Returns the task's JSON, with its history and why it waits.
   io::http::Awaitable<base::Result<nlohmann::ordered_json>> describe(
       const Caller& caller, const store::TaskHistory& found);
-  io::http::Awaitable<void> follow(Caller caller, task::TaskId id, io::http::StreamWriter& out);
+  io::http::Awaitable<void> follow(Caller caller, task::TaskId id, EventStream& stream,
+                                   io::http::StreamWriter& out);
 
   const Options options_;
   const Dependencies deps_;

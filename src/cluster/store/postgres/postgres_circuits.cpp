@@ -94,6 +94,7 @@ constexpr PgQuery kKeyStanding{
 constexpr PgQuery kLowerLabel{"lower_label", "SELECT lower_label($1, $2, $3, $4, $5, $6, $7, $8)"};
 constexpr PgQuery kRestoreLabel{"restore_label",
                                 "SELECT restore_label($1, $2, $3, $4, $5, $6, $7)"};
+constexpr PgQuery kDiscardKey{"discard_key", "SELECT discard_key($1, $2, $3, $4)"};
 constexpr PgQuery kUnjudged{"unjudged", "SELECT id FROM unjudged_versions"};
 constexpr PgQuery kMarkJudged{"mark_judged", "DELETE FROM unjudged_versions WHERE id = $1"};
 constexpr PgQuery kSetRevoked{"set_revoked", "SELECT set_revoked($1, $2, $3, $4, $5, $6, $7)"};
@@ -341,6 +342,14 @@ class PostgresCircuits final : public CircuitStore {
     ZKP_TRY(const Rows rows, database_.writer.run(alone(kPublishCircuit, params)));
     if (rows.flag(0, 0)) database_.announce({kCircuitChanged});
     return find_circuit(circuit.id);
+  }
+  base::Status discard_key(const KeyDiscard& discard) override {
+    const Params params =
+        with_entry(Params().text(discard.circuit.to_string()), discard.audit_entry());
+    ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kDiscardKey, params));
+    ZKP_CHECK(discard.check(!rows.is_null(0, 0), rows.unsigned_number(0, 0)));
+    database_.announce({kCircuitChanged});
+    return {};
   }
   base::Result<std::vector<TaskId>> fail_circuit(Term term, const CircuitId& id,
                                                  const task::Failure& failure,

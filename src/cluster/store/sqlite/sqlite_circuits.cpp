@@ -446,6 +446,24 @@ class SqliteCircuits final : public CircuitStore {
     };
     return database_.write_as_leader(term, publish);
   }
+  base::Status discard_key(const KeyDiscard& discard) override {
+    return database_.write([&](DbConnection& c, Notifications& notifications) -> base::Status {
+      const std::string id = discard.circuit.to_string();
+      ZKP_TRY(const auto found,
+              c.number("SELECT 1 FROM circuits WHERE id = ? AND project = ''", id));
+      ZKP_TRY(const auto in_flight, c.number("SELECT count(*) FROM tasks WHERE status IN "
+                                             "('assigned', 'running') AND circuit_id = ?",
+                                             id));
+      ZKP_CHECK(discard.check(found > 0, in_flight));
+      ZKP_CHECK(
+          c.run("UPDATE circuits SET ready = 0, failure = '', key_digest = '', "
+                "verification_key_json = '' WHERE id = ? AND ready",
+                id));
+      if (!c.changed()) return {};
+      notifications.push_back(kCircuitChanged);
+      return log_change(c, discard.audit_entry());
+    });
+  }
   base::Result<std::vector<TaskId>> fail_circuit(Term term, const CircuitId& id,
                                                  const task::Failure& failure,
                                                  base::Time now) override {

@@ -202,6 +202,9 @@ class FaultyStore::Circuits final : public CircuitStore {
   base::Status lower_label(const LabelChange& change) override {
     return FORWARD(lower_label(change));
   }
+  base::Status discard_key(const KeyDiscard& discard) override {
+    return FORWARD(discard_key(discard));
+  }
   base::Status restore_label(const LabelRestoration& restoration) override {
     return FORWARD(restore_label(restoration));
   }
