@@ -72,7 +72,7 @@ measure_provers() {
 measure_cluster() {
   local before after tasks rate kind TIMEFORMAT='%U + %S'
   before=$(ticks)
-  { time load --duration "$seconds" --json >"$work/load"; } 2>"$work/load-time"
+  { time load --count $((cores * runs)) --duration 3600 --json >"$work/load"; } 2>"$work/load-time"
   after=$(ticks)
   tasks=$(jq .tasks.completed "$work/load") rate=$(jq .completed_per_second "$work/load")
   record "cluster, tasks/s" "$rate"
@@ -91,7 +91,7 @@ for _ in 1 2; do
 done
 make_circuit "$depth"
 proof_ms=$(jq -n "$(prove 7) * 1000 | round")
-runs=$((1000 * seconds / proof_ms + 1))
+runs=$((2 * (500 * seconds / proof_ms + 1))) # It is even, so that the cluster's four slots end together.
 echo "depth $depth: $proof_ms ms for a proof; $cores cores"
 
 scripts/cluster up >"$work/up" 2>&1 || { cat "$work/up"; exit 1; }
