@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # How much of the provers' speed a cluster of scripts/cluster reaches, and where its processor time goes.
 #
-#   test/perf/cluster.sh [ROUNDS [SECONDS [MILLISECONDS]]]     default 5 rounds, with 15 s for each side
+#   test/perf/cluster.sh [ROUNDS [SECONDS [MILLISECONDS [DEPTH]]]]     default 5 rounds, with 15 s for each side
 #
-# The circuit is a Merkle path in circom, so deep that witness and proof take about MILLISECONDS (65) on one thread. In each
-# round, one prover for each core runs alone, and then the cluster proves the registered circuit. No key is prepared.
-# Prints the medians of the rounds, and their ranges. Run nothing else meanwhile.
+# The circuit is a Merkle path in circom, so deep that witness and proof take about MILLISECONDS (65) on one thread, unless
+# DEPTH is given. In each round, one prover for each core runs alone, and then the cluster proves the registered circuit.
+# No key is prepared. Prints the medians of the rounds, and their ranges. Run nothing else meanwhile.
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$top"
@@ -84,8 +84,8 @@ measure_cluster() {
   done
 }
 
-depth=10
-for _ in 1 2; do
+depth=${4:-10}
+for _ in $(seq $(($# < 4 ? 2 : 0))); do
   make_circuit "$depth"
   depth=$(jq -n "$depth * $wanted_ms / 1000 / $(prove 7) | round | [., 1] | max")
 done
