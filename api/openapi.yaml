@@ -15,6 +15,11 @@ info:
     circuits and idempotency keys belong to the project of the key. Those of other projects do not exist for it.
     Errors: 401: the key is missing, unknown or revoked. 403: the key has a lower role than the operation needs. 429
     with Retry-After: the key has reached its limit of requests per second, or its project its quota of waiting tasks.
+    Only the first has the header RateLimit-Limit, with that limit.
+
+    A request may name the id of its API key in X-Key-Id, or `none` if the server runs without keys. If it has another
+    key, nothing is done, and the answer is 409 with the type `urn:zkp:problem:other_key`. The dashboard sends this
+    header, because all tabs of a browser share one cookie.
 
     All calls except /health, /ready and /metrics can return these errors. 421: the Host is neither an IP address nor
     localhost nor in --public-url. 403: a page of another website tries to change something. 503 with Retry-After: the
@@ -110,16 +115,21 @@ paths:
       security: [{apiKey: [read]}]
       summary: List tasks, newest first, without their results
       description: >-
-        A task must match all filters. With label, worker_id or a time, a page ends after 10,000 tasks that do not
-        match, so it can be short or empty although it has a next_cursor. Repeat the filters with each cursor.
+        A task must match all filters. With other filters than a status and a circuit's name, a page ends after 10,000
+        tasks that do not match, so it can be short or empty although it has a next_cursor. Repeat the filters with each
+        cursor.
       parameters:
         - name: status
           in: query
           schema: {$ref: "#/components/schemas/Status"}
         - name: circuit_type
           in: query
-          description: Without version and sizes
+          description: A name, such as vote, or one version or size, such as vote@2 or merkle_tree/3,2
           schema: {type: string}
+        - name: id_suffix
+          in: query
+          description: The last digits of the task's id, as the dashboard's lists show them
+          schema: {type: string, pattern: "^[0-9a-f]{0,12}$"}
         - $ref: "#/components/parameters/Label"
         - name: worker_id
           in: query
@@ -1026,6 +1036,9 @@ paths:
         A task is counted once, for the day (UTC) on which it ends. The counts remain when tasks and circuits are
         deleted. A circuit has a row for each day on which one of its tasks ended or its files were stored, oldest
         first.
+
+        Only operators see other projects (403). They have a key from `zkp keys create --all-metrics`, or use a server
+        without API keys.
       parameters:
         - name: from
           in: query
@@ -1039,8 +1052,12 @@ paths:
           example: "2027-01-31"
         - name: by
           in: query
-          description: With `circuit`, each version has one row for the whole period
-          schema: {enum: [day, circuit], default: day}
+          description: With `circuit`, each version has one row for the whole period. With `project`, each project has one
+          schema: {enum: [day, circuit, project], default: day}
+        - name: project
+          in: query
+          description: By default, the project of the API key. It cannot be combined with by=project
+          schema: {type: string}
         - $ref: "#/components/parameters/Limit"
         - $ref: "#/components/parameters/Cursor"
       responses:
@@ -1048,8 +1065,10 @@ paths:
           description: A page
           content:
             application/json:
-              schema: {$ref: "#/components/schemas/UsagePage"}
+              schema:
+                oneOf: [{$ref: "#/components/schemas/UsagePage"}, {$ref: "#/components/schemas/ProjectsUsagePage"}]
         "400": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
   /api/v1/cluster:
     get:
       operationId: getCluster
@@ -1087,6 +1106,13 @@ paths:
         A new key has the limits of the key that creates it, or lower ones. A project can have 1,000 keys, including
         revoked ones. The operator can create further keys, and keys for other projects, with `zkp keys create`.
         409: the project has too many keys, or the server runs without API keys.
+      parameters:
+        - name: Idempotency-Key
+          in: header
+          description: >-
+            For one hour, a repeated request from the same API key gets the same new key, with its secret. Later, with
+            other values, or after the new key's revocation, it is an error (409).
+          schema: {type: string, minLength: 1, maxLength: 255, pattern: "^[!-~]+$"}
       requestBody:
         required: true
         content:
@@ -1267,8 +1293,8 @@ paths:
       security: [{apiKey: [read]}]
       summary: Exchange an API key for a session of the dashboard
       description: >-
-        The session is in a cookie, which browsers then send instead of the API key. It ends after 12 hours, or when the
-        key is revoked.
+        The session is in a cookie, which browsers then send instead of the API key. It ends after 12 hours, with a
+        logout, or when the key is revoked.
       responses:
         "201":
           description: What the key allows
@@ -1282,15 +1308,18 @@ paths:
     delete:
       operationId: logOut
       security: []
-      summary: Delete the cookie of the session
+      summary: End the session on all gateways, and delete its cookie
+      description: Without a valid session, this only deletes the cookie. After an error, the session goes on.
       responses:
         "200":
-          description: The cookie is deleted
+          description: The session has ended
           headers:
             Set-Cookie: {description: An empty cookie, schema: {type: string}}
           content:
             application/json:
               schema: {type: object}
+        "409": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Later"}
   /health:
     get:
       operationId: getHealth
@@ -1623,8 +1652,9 @@ components:
     Status: {enum: [pending, assigned, running, completed, failed, cancelled]}
     Element:
       description: >-
-        A value for a built-in circuit. A decimal or 0x-hexadecimal number must be below the modulus. Any other text is
-        hashed (the first 31 bytes of SHA-256). JSON numbers must be integers; they may have any size.
+        A value for a built-in circuit. A decimal or 0x-hexadecimal number must be below the modulus. Other spellings of
+        numbers, such as "-1" or "1,000", are refused. Any other text is hashed (the first 31 bytes of SHA-256). JSON
+        numbers must be integers; they may have any size.
       oneOf:
         - {type: string}
         - {type: integer, minimum: 0}
@@ -2037,6 +2067,8 @@ components:
               circuit: {type: string, examples: [vote@2, "merkle_tree/3,2"]}
               circuit_type: {type: string}
               deleted: {type: boolean, description: Whether the version has been deleted by now}
+              key_revoked: {const: true, description: "Only with by=circuit, if the version's key is revoked"}
+              key_insecure: {const: true, description: "Only with by=circuit, if everybody can forge proofs with it"}
               stored_bytes:
                 description: >-
                   The size of this version's files, also those that it shares with others, on each day from its
@@ -2044,6 +2076,27 @@ components:
                   changes past rows. 0 for a built-in circuit
                 type: integer
                 minimum: 0
+        next_cursor: {type: string, description: Missing on the last page}
+        warnings: {$ref: "#/components/schemas/QueryWarnings"}
+    ProjectsUsagePage:
+      description: The projects that have files now or usage in the period, by name
+      type: object
+      required: [from, to, complete, stored_bytes, total, projects]
+      properties:
+        from: {type: string, format: date}
+        to: {type: string, format: date}
+        complete: {type: boolean, description: As in a UsagePage}
+        stored_bytes: {type: integer, minimum: 0, description: The sum of all projects now}
+        total: {$ref: "#/components/schemas/Usage", description: Of all pages}
+        projects:
+          type: array
+          items:
+            allOf: [{$ref: "#/components/schemas/Usage"}]
+            type: object
+            required: [project, stored_bytes]
+            properties:
+              project: {type: string}
+              stored_bytes: {type: integer, minimum: 0, description: Of the project's circuits now}
         next_cursor: {type: string, description: Missing on the last page}
         warnings: {$ref: "#/components/schemas/QueryWarnings"}
     TaskPage:
@@ -2237,6 +2290,7 @@ components:
           description: The id of the API key. Missing if the server runs without API keys
           $ref: "#/components/schemas/KeyId"
         session: {type: boolean, description: "Whether there is a session of the dashboard, which can be ended"}
+        all_metrics: {const: true, description: "Only for an operator, who sees the usage of all projects"}
     Series:
       type: array
       maxItems: 60

@@ -140,8 +140,9 @@ def test_a_dashboard_that_stays_open_takes_no_memory(api, service):
     assert memory_kib_after_2000_requests() - before < 3000
 
 
-def test_a_public_api_needs_api_keys_which_zkp_creates_and_revokes(data):
-    with dev(data, "--public-url", "http://proofs.example") as service:
+@pytest.mark.parametrize("option", ["--public-url=http://proofs.example", "--require-api-keys"])
+def test_a_public_api_needs_api_keys_which_zkp_creates_and_revokes(data, option):
+    with dev(data, option) as service:
         url = service.api().url
 
         def status_with(key):

@@ -398,7 +398,8 @@ END $$;
 -- and ORDER BY column, id instead, only that column's index fits.
 CREATE OR REPLACE FUNCTION search_tasks(of_project text, by_index text, first_id uuid, end_id uuid, max_found bigint,
   max_skipped bigint, with_status text, with_type text, with_labels text[], with_worker text, created_from timestamptz,
-  created_until timestamptz) RETURNS TABLE (task tasks, is_match boolean)
+  created_until timestamptz, with_circuit text DEFAULT NULL, id_suffix text DEFAULT NULL)
+RETURNS TABLE (task tasks, is_match boolean)
 LANGUAGE plpgsql STABLE SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off
   SET enable_sort = off SET enable_incremental_sort = off SET jit = off AS $$
 DECLARE
@@ -441,6 +442,7 @@ BEGIN
     -- A condition without a value is NULL.
     is_match := (candidate.status = with_status AND candidate.circuit_type = with_type AND candidate.worker_id = with_worker
                  AND candidate.created_at >= created_from AND candidate.created_at < created_until
+                 AND candidate.circuit_id = with_circuit AND right(candidate.id::text, length(id_suffix)) = id_suffix
                  AND string_to_array(coalesce(candidate.labels, ''), E'\n') @> with_labels) IS NOT FALSE;
     max_found := max_found - is_match::integer;
     max_skipped := max_skipped - (NOT is_match)::integer;

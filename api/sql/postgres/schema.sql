@@ -87,6 +87,9 @@ CREATE TABLE deleted_circuits (id text NOT NULL, project text NOT NULL, circuit_
 CREATE INDEX deleted_by_key ON deleted_circuits (key_digest);
 CREATE INDEX deleted_by_verifier ON deleted_circuits ("right"(verification_key_json, 100), project);
 
+CREATE TABLE ended_sessions (key_id text NOT NULL, expires_at timestamptz NOT NULL, id text NOT NULL, PRIMARY KEY (key_id,
+  expires_at, id));
+
 CREATE TABLE leadership (only_row boolean NOT NULL DEFAULT true, term bigint NOT NULL, PRIMARY KEY (only_row),
   CHECK (only_row));
 

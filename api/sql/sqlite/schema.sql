@@ -46,6 +46,9 @@ CREATE TABLE clock_gaps (began INTEGER PRIMARY KEY, ended INTEGER NOT NULL) STRI
 CREATE TABLE clock_mark (only_row INTEGER PRIMARY KEY CHECK (only_row = 1), marked_at INTEGER NOT NULL,
   database_time INTEGER NOT NULL, steady_since INTEGER NOT NULL) STRICT;
 
+CREATE TABLE ended_sessions (key_id TEXT, expires_at INTEGER, id TEXT, PRIMARY KEY (key_id, expires_at, id)) STRICT,
+  WITHOUT ROWID;
+
 CREATE TABLE leadership (only_row INTEGER PRIMARY KEY CHECK (only_row = 1), term INTEGER NOT NULL) STRICT;
 
 CREATE TABLE plain_keys (only_row INTEGER PRIMARY KEY CHECK (only_row = 1), after_id TEXT NOT NULL) STRICT;

@@ -49,6 +49,7 @@ struct DevOptions {
   statement::Timing timing = statement::Timing::uniform;
   cluster::settings::WitnessSettings witness;
   cli::ApiSettings api;
+  bool requires_api_keys = false;
   std::vector<std::string> webhook_destinations;
   bool core_dumps = false;
   cli::LogSettings log;
@@ -116,12 +117,17 @@ class InProcessCluster final : public cluster::gateway::ClusterView {
 base::Status run_dev(const DevOptions& options, const cli::Environment& environment) {
   cli::begin_service(options.core_dumps);
   ZKP_CHECK(cli::check_api_exposure(options.listen, options.api));
+  if (options.requires_api_keys && options.api.is_without_keys()) {
+    return base::Error{base::ErrorCode::invalid_argument,
+                       "--require-api-keys contradicts --no-api-keys and --insecure"};
+  }
   ZKP_TRY(const auto destinations,
           cluster::gateway::WebhookDestinations::parse(options.webhook_destinations));
   ZKP_CHECK(cli::start_logging(options.log, "dev"));
   // On a loopback address and without a public URL, only this machine can use the API.
   const bool is_private = cli::is_loopback(options.listen) && options.api.public_urls.empty();
-  const bool needs_keys = !is_private && !options.api.is_without_keys();
+  const bool needs_keys =
+      options.requires_api_keys || (!is_private && !options.api.is_without_keys());
   const std::filesystem::path folder = options.data_dir;
   base::Random& random = environment.random;
   const cluster::proofs::CircomChecker checker({.kernels = environment.kernels, .random = random});
@@ -242,6 +248,10 @@ void add_dev_command(CLI::App& app, cli::Chosen& chosen) {
         cli::add_prepare_setting(command, options.prepare_after);
         cli::add_timing_setting(command, options.timing);
         cluster::settings::add_witness_settings(command, options.witness);
+        cli::add_switch(
+            command, "require-api-keys", options.requires_api_keys,
+            "Require API keys from `zkp keys create`, even if only this machine can reach "
+            "the API. With --public-url or a public --listen, they are required anyway");
         cli::add_api_settings(command, options.api);
         cli::add_setting(
             command, "webhook-destinations", options.webhook_destinations,

@@ -188,7 +188,8 @@ TEST(ElementText, HashesOtherText) {
 }
 
 TEST(ElementText, RefusesOtherSpellingsOfNumbers) {
-  for (const char* text : {"-1", "+5", " 5", "1 ", "5.0", "-.5", "1e3", "1e999", "0X05", "0b101"})
+  for (const char* text : {"-1", "+5", " 5", "1 ", "5.0", "-.5", "1e3", "1e999", "0X05", "0b101",
+                           "1,000", "1,000.5", "1 2 3", "1_000"})
     EXPECT_FALSE(field_element_of_text(text).ok()) << text;
   for (const char* text : {"1.2.3", "inf", "5 apples", "-", "2027-01-05"})
     EXPECT_TRUE(field_element_of_text(text).ok()) << text;

@@ -24,10 +24,13 @@ math::Fr hash_of(std::string_view text) {
 
 bool resembles_number(std::string_view text) {
   if (math::integer_of_text(text).ok()) return true;
+  constexpr std::size_t kNone = std::string_view::npos;
+  if (text.find_first_of("0123456789") == kNone) return false;
+  const bool has_groups = text.find_first_of(" ,_'") != kNone;
+  if (has_groups && text.find_first_not_of("0123456789 ,_'.") == kNone) return true;
   double value = 0;
   const char* const end = text.data() + text.size();
-  return text.find_first_of("0123456789") != std::string_view::npos &&
-         std::from_chars(text.data(), end, value).ptr == end;
+  return std::from_chars(text.data(), end, value).ptr == end;
 }
 
 }  // namespace

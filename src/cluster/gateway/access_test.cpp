@@ -677,8 +677,9 @@ TEST_F(SessionTest, SaysWhoSentTheRequest) {
 
   options_.access.needs_api_keys = false;
   start();
-  EXPECT_EQ(client().get("/api/v1/session").json(),
-            json({{"project", "default"}, {"role", "admin"}, {"session", false}}));
+  EXPECT_EQ(
+      client().get("/api/v1/session").json(),
+      json({{"project", "default"}, {"role", "admin"}, {"session", false}, {"all_metrics", true}}));
 }
 
 // Browsers also send the cookie with requests from other pages of the same site.
@@ -709,6 +710,68 @@ TEST_F(SessionTest, Ends) {
   ASSERT_TRUE(store_->accounts().revoke_api_key(id_of(key), {}, clock_.now()).ok());
   ASSERT_TRUE(base::eventually([&] { return status_with(next) != 200; }));
   EXPECT_EQ(status_with(next), 401U);
+}
+
+TEST_F(SessionTest, ALogoutHoldsOnAllGatewaysAtOnce) {
+  const auto second = new_gateway(*store_, fingerprints_).value();
+  const auto status_at_second = [&](const std::string& cookie) {
+    return io::http::TestClient(second->address())
+        .get("/api/v1/proof", {{"Cookie", cookie}})
+        .status;
+  };
+  const std::string key = issue("shop", Role::read);
+  const std::string session = log_in(key), other = log_in(key);
+  EXPECT_EQ(status_at_second(session), 200U);
+  EXPECT_EQ(status_with(session, "DELETE", "/api/v1/session"), 200U);
+  EXPECT_EQ(status_at_second(session), 401U);
+  EXPECT_EQ(status_with(session), 401U);
+  EXPECT_EQ(send(session.substr(session.find('=') + 1), "GET", "/api/v1/proof").status, 401U);
+  EXPECT_EQ(status_with(session, "DELETE", "/api/v1/session"), 200U);
+  EXPECT_EQ(status_with(other), 200U);
+}
+
+TEST_F(SessionTest, ItsStreamEndsWithoutAnotherResult) {
+  const std::string key = issue("shop", Role::submit), session = log_in(key);
+  auto stream = client();
+  stream.send("GET /api/v1/results/events HTTP/1.0\r\nCookie: " + session + "\r\n\r\n");
+  stream.read_until("event: cursor");
+  ASSERT_EQ(status_with(session, "DELETE", "/api/v1/session"), 200U);
+  send(key, "DELETE", "/api/v1/proof/" + submit_with(key));
+  EXPECT_THAT(stream.read_until("event: result"), Not(HasSubstr("event: result")));
+}
+
+TEST_F(SessionTest, ALogoutIsNotRateLimitedAndFailsIfItIsNotStored) {
+  start_on(faulty_);
+  const std::string session = log_in(issue("shop", Role::read, {.max_requests_per_second = 1}));
+  using Fault = store::FaultyStore::Fault;
+  faulty_.set(
+      [](std::string_view call) { return call == "end_session" ? Fault::not_sent : Fault::none; });
+  const auto failed = client().request("DELETE", "/api/v1/session", "", {{"Cookie", session}});
+  EXPECT_EQ(failed.status, 503U);
+  EXPECT_EQ(failed.header("Set-Cookie"), "");
+  faulty_.heal();
+  EXPECT_EQ(status_with(session, "DELETE", "/api/v1/session"), 200U);
+  EXPECT_EQ(status_with(session), 401U);
+}
+
+TEST_F(SessionTest, DoesNothingForATabThatNamesAnotherKey) {
+  const std::string shop = issue("shop", Role::admin), bank = issue("bank", Role::admin);
+  const std::string session = log_in(bank);
+  const auto request = [&](const char* method, const char* path, const std::string& id) {
+    return client().request(method, path, "", {{"Cookie", session}, {"X-Key-Id", id}});
+  };
+  for (const auto& [method, path] : {std::pair("GET", "/api/v1/api-keys"),
+                                     {"POST", "/api/v1/proof"},
+                                     {"DELETE", "/api/v1/session"}}) {
+    EXPECT_EQ(request(method, path, id_of(shop)).json()["type"], "urn:zkp:problem:other_key");
+    EXPECT_EQ(request(method, path, "none").status, 409U);
+  }
+  EXPECT_EQ(request("GET", "/api/v1/api-keys", id_of(bank)).status, 200U);
+
+  options_.access.needs_api_keys = false;
+  start();
+  EXPECT_EQ(request("GET", "/api/v1/proof", id_of(bank)).status, 409U);
+  EXPECT_EQ(request("GET", "/api/v1/proof", "none").status, 200U);
 }
 
 TEST(RateLimit, AllowsTheRequestsOfOneSecondAtOnce) {

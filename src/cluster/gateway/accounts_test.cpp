@@ -259,6 +259,55 @@ TEST_F(AccountsTest, PagesOfUsageAddUpToTheWholeList) {
   }
 }
 
+TEST_F(AccountsTest, UsageByCircuitNamesRevokedKeys) {
+  add("vote", "key");
+  EXPECT_FALSE(usage("by=circuit")["usage"].at(0).contains("key_revoked"));
+  ASSERT_EQ(client().request("PUT", "/api/v1/circuits/vote@1/revocation", "").status, 200U);
+  EXPECT_EQ(usage("by=circuit")["usage"].at(0)["key_revoked"], true);
+}
+
+TEST_F(AccountsTest, AListHasTheTasksOfOneVersionOrSize) {
+  add("vote", "first");
+  add("vote", "second");
+  submit(kVote);
+  const auto second = submit(R"({"circuit_type": "vote@2", "inputs": {"x": 1}})");
+  submit(R"({"circuit_type": "test", "public_inputs": [1]})");
+  const auto pair = submit(R"({"circuit_type": "test", "public_inputs": [1, 2]})");
+  for (const auto& [circuit, id] : {std::pair("vote@2", second), {"test/2", pair}}) {
+    const json tasks =
+        client().get(std::string("/api/v1/proof?circuit_type=") + circuit).json()["tasks"];
+    ASSERT_EQ(tasks.size(), 1U) << circuit;
+    EXPECT_EQ(tasks[0]["task_id"], id.to_string());
+  }
+}
+
+TEST_F(AccountsTest, OnlyOperatorsSeeTheUsageOfOtherProjects) {
+  add("vote", "key", "shop");
+  EXPECT_TRUE(store_->tasks().cancel(submit(kAddition), clock_.now()).ok());
+  const std::string admin = issue("bank", store::Role::admin);
+  const std::string all = issue("monitoring", store::Role::read, {.sees_all_metrics = true});
+  options_.access.needs_api_keys = true;
+  start();
+  const auto get = [&](const std::string& key, const std::string& query) {
+    return client().get("/api/v1/usage?" + query, {{"Authorization", "Bearer " + key}});
+  };
+  for (const char* query : {"by=project", "project=shop", "project=unknown"}) {
+    EXPECT_EQ(get(admin, query).status, 403U) << query;
+  }
+  EXPECT_EQ(get(admin, "project=bank").status, 200U);
+  EXPECT_EQ(get(all, "project=shop").json()["usage"].at(0)["circuit"], "vote@1");
+
+  const json first = get(all, "by=project&limit=1").json();
+  ASSERT_EQ(first["projects"].size(), 1U);
+  EXPECT_EQ(first["projects"][0]["project"], "default");
+  EXPECT_EQ(first["projects"][0]["cancelled"], 1);
+  const json last = get(all, "by=project&limit=1&cursor=" + first.value("next_cursor", "")).json();
+  EXPECT_EQ(last["projects"].at(0)["project"], "shop");
+  EXPECT_EQ(last["projects"].at(0)["stored_bytes"], 7);
+  EXPECT_EQ(last["total"]["cancelled"], 1);
+  EXPECT_FALSE(last.contains("next_cursor"));
+}
+
 TEST_F(AccountsTest, UsageNamesAWrongParameter) {
   for (const std::string query :
        {"from=2023-02-30", "to=yesterday", "to=1969-12-31", "from=2023-11-15", "from=2022-11-13",

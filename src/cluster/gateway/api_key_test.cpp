@@ -54,6 +54,28 @@ TEST_F(ApiKeyTest, ANewKeyIsShownOnceAndWorks) {
   EXPECT_FALSE(shown.contains("requests_per_second"));
 }
 
+TEST_F(ApiKeyTest, ARepeatedCreationGetsTheSameKey) {
+  const std::string admin = issue("shop", Role::admin), other = issue("shop", Role::admin);
+  const auto create = [&](const std::string& creator, const json& body, const char* once) {
+    return client().post(kKeys, body.dump(),
+                         {{"Authorization", "Bearer " + creator}, {"Idempotency-Key", once}});
+  };
+  const json first = create(admin, new_key_, "once").json();
+  start();
+  clock_.advance(1min);
+  EXPECT_EQ(create(admin, new_key_, "once").json(), first);
+  EXPECT_EQ(create(admin, {{"role", "admin"}, {"label", "the server"}}, "once").status, 409U);
+  EXPECT_EQ(list(admin).size(), 3U);
+  EXPECT_EQ(send(first["key"], "GET", "/api/v1/session").json()["role"], "submit");
+
+  const json second = create(other, new_key_, "once").json();
+  EXPECT_NE(second["id"], first["id"]);
+  ASSERT_EQ(revoke(admin, second["id"]).status, 200U);
+  EXPECT_EQ(create(other, new_key_, "once").status, 409U);
+  clock_.advance(1h);
+  EXPECT_EQ(create(admin, new_key_, "once").status, 409U);
+}
+
 TEST_F(ApiKeyTest, AdministratorsManageOnlyTheirProject) {
   const std::string shop = issue("shop", Role::admin), mint = issue("mint", Role::admin);
   EXPECT_EQ(

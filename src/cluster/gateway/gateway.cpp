@@ -90,9 +90,9 @@ class HttpGateway final : public Gateway {
         lanes_({options.store_threads, RegistrationHandler::kMaxUploads,
                 deps.artifacts.is_object_storage()}),
         probe_pool_(2),
-        access_(options.access, {deps.store.accounts(), deps.fingerprints, deps.clock}),
+        access_(options.access, {deps.store.accounts(), deps.fingerprints, deps.clock, lanes_}),
         tokens_(access_.tokens(), deps.clock, deps.random, options.cors_origins),
-        keys_(deps.store, deps.clock, deps.random),
+        keys_(deps.store, deps.fingerprints, deps.clock, deps.random),
         watch_(deps.store),
         stream_watch_(deps.store, options.poll_interval),
         wait_reasons_(deps.store, deps.cluster, deps.clock),
@@ -131,7 +131,8 @@ class HttpGateway final : public Gateway {
         circuits_(directory_, deps.store, deps.checker),
         file_sizes_(deps.artifacts),
         deletions_({deps.store, deps.artifacts, directory_, file_sizes_, pins_, deps.clock}),
-        usage_({deps.store.accounts(), file_sizes_, deps.clock}, options.max_project_bytes),
+        usage_({deps.store.accounts(), directory_, file_sizes_, deps.clock},
+               options.max_project_bytes),
         cluster_(
             {options.max_pending, options.version,
              options.certificate ? std::optional(options.certificate->certificate) : std::nullopt,
@@ -306,7 +307,7 @@ class HttpGateway final : public Gateway {
                         });
     add_list(router, Lane::heavy, "/api/v1/proof",
              {"status", "circuit_type", "label", "worker_id", "created_after", "created_before",
-              "limit", "cursor"},
+              "id_suffix", "limit", "cursor"},
              proofs(&ProofHandler::list));
     router.add("GET", "/api/v1/proof/{id}", proofs(&ProofHandler::get));
     add_blocking(router, Lane::quick, "DELETE", "/api/v1/proof/{id}",
@@ -330,7 +331,8 @@ class HttpGateway final : public Gateway {
                      return change_revocation(request, directory_, deps_.store, deps_.clock.now());
                    });
     }
-    add_list(router, Lane::heavy, "/api/v1/usage", {"from", "to", "by", "limit", "cursor"},
+    add_list(router, Lane::heavy, "/api/v1/usage",
+             {"from", "to", "by", "project", "limit", "cursor"},
              [this](const Request& request) { return usage_.get(request); });
     add_list(router, Lane::heavy, "/api/v1/circuits", {"limit", "cursor"},
              circuits(&CircuitHandler::list));
@@ -369,8 +371,8 @@ class HttpGateway final : public Gateway {
     router.add("POST", "/api/v1/session", [this](const Request& request) -> http::Awaitable<Reply> {
       co_return tokens_.log_in(request);
     });
-    router.add("DELETE", "/api/v1/session", [](const Request& request) -> http::Awaitable<Reply> {
-      co_return TokenHandler::log_out(request);
+    add_blocking(router, Lane::quick, "DELETE", "/api/v1/session", [this](const Request& request) {
+      return TokenHandler::log_out(request, deps_.store.accounts());
     });
   }
 

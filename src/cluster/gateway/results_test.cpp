@@ -127,12 +127,12 @@ TEST_F(ResultsTest, ListsFilterByLabelsWorkerAndTime) {
   EXPECT_EQ(listed("label=env%3Dprod&label=order=a=b+c"), Ids{first});
   EXPECT_EQ(listed("label=env=prod&label=env=test"), Ids{});
   EXPECT_EQ(listed("worker_id=worker-1"), Ids{first});
-  EXPECT_THAT(get("proof?circuit_type=vote@1")["warnings"].dump(), HasSubstr("without a version"));
+  EXPECT_EQ(listed("id_suffix=" + second.substr(24)), Ids{second});
   EXPECT_EQ(listed("created_after=2023-11-14T23:13:22+01:00"), (Ids{third, second}));
   EXPECT_EQ(listed("created_before=2023-11-14T22:13:22Z"), Ids{first});
   for (const std::string query :
-       {"label=env", "label==a", "label=a=%00", "label=a=%FF", "worker_id=%00",
-        "created_after=yesterday", "created_before=2023-11-14"}) {
+       {"label=env", "label==a", "label=a=%00", "label=a=%FF", "worker_id=%00", "id_suffix=g",
+        "circuit_type=%00", "created_after=yesterday", "created_before=2023-11-14"}) {
     const auto reply = client().get("/api/v1/proof?" + query);
     EXPECT_EQ(reply.status, 400U) << query;
     EXPECT_THAT(reply.json()["detail"].get<std::string>(),

@@ -26,6 +26,12 @@ class AccountStore {
   virtual base::Status revoke_api_key(const std::string& id, const Author& author,
                                       base::Time now) = 0;
 
+  // The store remembers this many ended sessions of each key, those that expire last. Sessions that
+  // expire before all of them count as ended too, so that forgetting one does not revive it.
+  static constexpr std::size_t kMaxEndedSessions = 100;
+  virtual base::Status end_session(const DashboardSession& session) = 0;
+  virtual base::Result<bool> has_ended(const DashboardSession& session) = 0;
+
   // Returns the quotas of worker slots that have been set. Other projects have the default quota.
   virtual base::Result<std::map<ProjectId, Allowance>> allowances() = 0;
   // REQUIRES: the weight is not 0.
@@ -41,6 +47,8 @@ class AccountStore {
                                        base::Duration time, base::Time now) = 0;
   // Returns a row for each day and circuit that has any usage.
   virtual base::Result<UsagePage> usage(const UsageFilter& filter) = 0;
+  // Returns the sums of each project that has any usage from the day `first` to the day `last`.
+  virtual base::Result<ProjectsUsage> usage_of_projects(Day first, Day last) = 0;
   // Returns the totals sorted by the last day of use, latest first, and then by project and name.
   virtual base::Result<std::vector<UsageTotal>> usage_totals(
       std::size_t limit, const std::optional<ProjectId>& project = {}) = 0;

@@ -60,10 +60,15 @@ std::string issue_api_key(ApiKey& key, base::Random& random) {
   random.fill(id);
   base::Secret<std::array<std::uint8_t, kSecretBytes>> secret;
   random.fill(secret.reveal_mutable());
-  key.id = base::to_hex(id);
-  const std::string text = base::to_hex(secret.reveal());
-  key.secret_hash = base::sha256(base::as_bytes(text));
-  return fmt::format("{}{}_{}", kPrefix, key.id, text);
+  return issue_api_key(key, {base::to_hex(id), base::to_hex(secret.reveal())});
+}
+
+std::string issue_api_key(ApiKey& key, const KeyDigits& digits) {
+  ZKP_ASSERT(digits.id.size() >= 2 * kIdBytes && digits.secret.size() >= 2 * kSecretBytes);
+  key.id = digits.id.substr(0, 2 * kIdBytes);
+  const std::string_view secret = digits.secret.substr(0, 2 * kSecretBytes);
+  key.secret_hash = base::sha256(base::as_bytes(secret));
+  return fmt::format("{}{}_{}", kPrefix, key.id, secret);
 }
 
 bool SentApiKey::matches(const ApiKey& key) const {

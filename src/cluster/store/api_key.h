@@ -49,6 +49,13 @@ struct ApiKey {
   friend bool operator==(const ApiKey&, const ApiKey&) = default;
 };
 
+// A login to the dashboard with an API key. Its cookie has these values, with a signature.
+struct DashboardSession {
+  std::string key_id;
+  base::Time expires_at{};
+  std::string id;
+};
+
 // The errors that both drivers return.
 base::Error no_api_key(const std::string& id);
 base::Error api_key_id_is_taken();
@@ -56,6 +63,12 @@ base::Error api_key_id_is_taken();
 // Gives the key a new id and a new secret. Returns the text that clients send, zkp_ID_SECRET, which
 // cannot be computed from the stored key.
 std::string issue_api_key(ApiKey& key, base::Random& random);
+// Does the same with the first digits of two unpredictable hexadecimal texts.
+// REQUIRES: the id has at least 16 digits, and the secret at least 40.
+struct KeyDigits {
+  std::string_view id, secret;
+};
+std::string issue_api_key(ApiKey& key, const KeyDigits& digits);
 
 // The parts of the text that a client sent.
 struct SentApiKey {

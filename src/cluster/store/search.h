@@ -14,7 +14,8 @@ namespace zkp::cluster::store {
 // Such a task has its upload's id, so it can be much younger than its id says.
 inline constexpr const char* kUploadLabel = "upload";
 
-// The TaskFilter::max_skipped without a limit. REQUIRES: the filter has no label, worker or time.
+// The TaskFilter::max_skipped without a limit.
+// REQUIRES: the filter has no other conditions than a status and a circuit_type.
 inline constexpr std::size_t kSkipAll = INT64_MAX;
 
 // The ids from `first` up to, but not including, `end` are those that the filter's cursor and times

@@ -121,6 +121,9 @@ struct TaskFilter {
   WorkerId worker = {};                  // The worker of the latest attempt, or empty for any.
   // A task must have been created at `created_from` or later, and before `created_until`.
   std::optional<base::Time> created_from = {}, created_until = {};
+  // One version or shape of `circuit_type`, as CircuitId::to_string() writes it, or empty for all.
+  std::string circuit_id = {};
+  std::string id_suffix = {};  // The last characters of the task's id, in lower case.
   // A page ends after this many tasks that do not match, which bounds the time of a call.
   std::size_t max_skipped = 10'000;
 };

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -54,6 +55,11 @@ struct UsagePage {
   std::vector<std::pair<UsageKey, Usage>> rows;
   // False while the store has many tasks left to count, as after an upgrade.
   bool is_complete = true;
+};
+
+struct ProjectsUsage {
+  std::map<statement::ProjectId, Usage> projects;
+  bool is_complete = true;  // It has the same meaning as in a UsagePage.
 };
 
 // A project's usage over all days, and over all versions or shapes of a circuit.

@@ -47,10 +47,22 @@ http::Response unauthenticated(const http::Request& request, bool has_credential
   return response;
 }
 
+// All tabs of a browser share one cookie, which a login in any of them replaces. So each tab names
+// the key that it shows, and must not act with another one.
+std::optional<http::Response> refuse_other_key(const http::Request& request, std::string_view id) {
+  if (request.header("X-Key-Id").value_or(id) == id) return std::nullopt;
+  return http::problem(409, "other_key",
+                       "nothing was done, because the request has another API key than X-Key-Id "
+                       "names. Another tab may have logged in",
+                       request.request_id);
+}
+
 }  // namespace
 
 Access::Access(const Options& options, const Dependencies& deps)
     : open_metrics_(options.open_metrics),
+      store_(deps.store),
+      lanes_(deps.lanes),
       clock_(deps.clock),
       tokens_(deps.fingerprints, deps.clock) {
   if (!options.needs_api_keys) return;
@@ -69,6 +81,10 @@ struct Access::Credentials {
   [[nodiscard]] std::optional<std::string> key_id() const {
     if (key) return key->id;
     return grant ? std::optional(grant->key_id) : std::nullopt;
+  }
+  [[nodiscard]] std::optional<store::DashboardSession> session() const {
+    if (!grant || grant->limits) return std::nullopt;
+    return store::DashboardSession{grant->key_id, grant->end, grant->session_id};
   }
 };
 
@@ -106,22 +122,25 @@ Access::Credentials Access::take_credentials(http::Request& request) const {
 http::Awaitable<std::optional<http::Response>> Access::admit(http::Request& request,
                                                              const Operation& operation) {
   const Credentials credentials = take_credentials(request);
-  if (!operation.role) co_return std::nullopt;
+  const bool is_logout = operation.method == "DELETE" && operation.pattern == "/api/v1/session";
+  if (!operation.role && !(is_logout && credentials.session())) co_return std::nullopt;
   if (open_metrics_ && operation.pattern == "/metrics") co_return std::nullopt;
   if (!keys_ && !request.is_cross_origin) {
     request.owner = statement::kDefaultProject.value;
     request.sender = Caller{
         .project = statement::kDefaultProject, .role = Role::admin, .sees_all_metrics = true};
-    co_return std::nullopt;
+    co_return refuse_other_key(request, "none");
   }
-  const std::optional<std::string> id = credentials.key_id();
-  if (!id) co_return unauthenticated(request, credentials.are_sent, keys_ != nullptr);
-  const auto known = co_await find_key(*id);
+  const auto known = co_await authenticate(credentials);
   if (!known.ok()) co_return http::problem_of(known.error(), request.request_id);
-  if (*known == nullptr || (credentials.key && !credentials.key->matches((*known)->key))) {
-    co_return unauthenticated(request, true, keys_ != nullptr);
+  if (*known == nullptr) {
+    if (is_logout) co_return std::nullopt;
+    co_return unauthenticated(request, credentials.are_sent, keys_ != nullptr);
   }
-  if (auto refused = refusal(request, operation, credentials, **known)) co_return refused;
+  if (auto refused = refuse_other_key(request, (*known)->key.id)) co_return refused;
+  if (!is_logout) {
+    if (auto refused = refusal(request, operation, credentials, **known)) co_return refused;
+  }
 
   const store::ApiKey& key = (*known)->key;
   const auto& grant = credentials.grant;
@@ -129,7 +148,7 @@ http::Awaitable<std::optional<http::Response>> Access::admit(http::Request& requ
                 .role = key.role,
                 .max_pending_tasks = key.max_pending_tasks,
                 .key_id = keys_ ? std::optional(key.id) : std::nullopt,
-                .has_dashboard_session = grant && !grant->limits,
+                .session = credentials.session(),
                 .sees_all_metrics = key.sees_all_metrics};
   caller.rates.emplace_back(*known, &(*known)->rate);
   if (grant && grant->limits) {
@@ -141,6 +160,27 @@ http::Awaitable<std::optional<http::Response>> Access::admit(http::Request& requ
   request.owner = key.project.value;
   request.sender = std::move(caller);
   co_return std::nullopt;
+}
+
+http::Awaitable<base::Result<std::shared_ptr<KnownKeys::Key>>> Access::authenticate(
+    const Credentials& credentials) {
+  const std::shared_ptr<KnownKeys::Key> none;
+  const std::optional<std::string> id = credentials.key_id();
+  if (!id) co_return none;
+  const auto known = co_await find_key(*id);
+  if (!known.ok() || *known == nullptr) co_return known;
+  if (credentials.key && !credentials.key->matches((*known)->key)) co_return none;
+  const std::optional<store::DashboardSession> session = credentials.session();
+  if (!session) co_return known;
+  const auto ended = co_await has_ended(*session, (*known)->key.project);
+  if (!ended.ok()) co_return ended.error();
+  co_return *ended ? none : *known;
+}
+
+http::Awaitable<base::Result<bool>> Access::has_ended(const store::DashboardSession& session,
+                                                      const statement::ProjectId& project) {
+  co_return co_await lanes_.run(Lane::quick, project.value,
+                                [&] { return store_.has_ended(session); });
 }
 
 // If the gateway needs no API keys, tokens have the empty key id, which stands for an admin key.
@@ -156,8 +196,12 @@ http::Awaitable<base::Status> Access::check_again(const Caller& caller) {
   if (!caller.key_id) co_return base::Status();
   const auto key = co_await find_key(*caller.key_id);
   if (!key.ok()) co_return key.error();
-  if (*key) co_return base::Status();
-  co_return base::Error{base::ErrorCode::permission_denied, "the API key was revoked"};
+  if (!*key) co_return base::Error{base::ErrorCode::permission_denied, "the API key was revoked"};
+  if (!caller.session) co_return base::Status();
+  const auto ended = co_await has_ended(*caller.session, caller.project);
+  if (!ended.ok()) co_return ended.error();
+  if (!*ended && clock_.now() < caller.session->expires_at) co_return base::Status();
+  co_return base::Error{base::ErrorCode::permission_denied, "the session has ended"};
 }
 
 // Returns the error response if the request is not allowed. A request with a token also counts
@@ -169,9 +213,11 @@ std::optional<http::Response> Access::refusal(const http::Request& request,
     return http::problem(403, "permission_denied", detail, request.request_id);
   };
   const auto limit = [&](const char* what, std::uint64_t max) {
-    return http::problem(429, "resource_exhausted",
-                         fmt::format("this {} allows {} requests per second", what, max),
-                         request.request_id);
+    auto response = http::problem(429, "resource_exhausted",
+                                  fmt::format("this {} allows {} requests per second", what, max),
+                                  request.request_id);
+    response.headers.emplace_back("RateLimit-Limit", std::to_string(max));
+    return response;
   };
   if (credentials.grant && credentials.grant->limits) {
     const VisitorLimits& limits = *credentials.grant->limits;

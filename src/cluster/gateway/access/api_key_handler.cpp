@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "base/hex.h"
 #include "base/json/json_text.h"
 #include "cluster/gateway/requests/body_reader.h"
 #include "cluster/gateway/requests/replies.h"
@@ -59,6 +60,22 @@ base::Result<ApiKey> read_key(std::string_view text, const ApiKey& creator) {
   return key;
 }
 
+// Derives the id from the Idempotency-Key, and the secret also from the settings. So all gateways
+// give a repeated request the same key, although only the hash of its secret is stored.
+std::string derive_api_key(ApiKey& key, const ApiKey& creator, const std::string& idempotency_key,
+                           const Fingerprints& fingerprints) {
+  const std::string request =
+      fmt::format("{} {}", base::to_hex(creator.secret_hash), idempotency_key);
+  const std::string settings =
+      fmt::format("{} {} {} {}", name_of(key.role), key.max_requests_per_second,
+                  key.max_pending_tasks, key.label);
+  const auto digits = [&](const std::string& text) {
+    return fingerprints.compute(base::as_bytes(text));
+  };
+  return issue_api_key(key, {.id = digits("key id " + request),
+                             .secret = digits(fmt::format("key secret {} {}", request, settings))});
+}
+
 }  // namespace
 
 ordered_json api_key_json(const ApiKey& key) {
@@ -84,6 +101,21 @@ base::Result<std::vector<ApiKey>> ApiKeyHandler::keys_to_change(const Caller& ca
   return Error{ErrorCode::permission_denied, "the API key was revoked"};
 }
 
+base::Result<ApiKey> ApiKeyHandler::add_once(const ApiKey& key, const Caller& caller) const {
+  const base::Status added = store_.accounts().add_api_key(key, caller.author());
+  if (!added.ok() && added.error().code != ErrorCode::conflict) return added.error();
+  ZKP_TRY(const auto keys, store_.accounts().api_keys(caller.project));
+  const auto stored = std::ranges::find(keys, key.id, &ApiKey::id);
+  if (stored == keys.end()) return store::api_key_id_is_taken();
+  if (stored->secret_hash == key.secret_hash && !stored->revoked_at &&
+      key.created_at < stored->created_at + kRepeatTime) {
+    return *stored;
+  }
+  return Error{ErrorCode::conflict,
+               fmt::format("a request with this Idempotency-Key has already created the API key {}",
+                           key.id)};
+}
+
 ApiKeyHandler::Reply ApiKeyHandler::list(const Request& request) const {
   ZKP_TRY(const auto keys, store_.accounts().api_keys(project_of(request)));
   ordered_json body{{"keys", ordered_json::array()}};
@@ -95,9 +127,12 @@ ApiKeyHandler::Reply ApiKeyHandler::create(const Request& request) const {
   if (!has_json_body(request)) return unsupported_media_type(request);
   const Caller& caller = caller_of(request);
   ZKP_TRY(const auto keys, keys_to_change(caller));
-  ZKP_TRY(ApiKey key,
-          read_key(request.body, *std::ranges::find(keys, *caller.key_id, &ApiKey::id)));
-  if (keys.size() >= kMaxKeys) {
+  const ApiKey& creator = *std::ranges::find(keys, *caller.key_id, &ApiKey::id);
+  ZKP_TRY(ApiKey key, read_key(request.body, creator));
+  ZKP_TRY(const std::string once, idempotency_key(request));
+  const std::string text = once.empty() ? issue_api_key(key, random_)
+                                        : derive_api_key(key, creator, once, fingerprints_);
+  if (keys.size() >= kMaxKeys && std::ranges::find(keys, key.id, &ApiKey::id) == keys.end()) {
     return Error{
         ErrorCode::conflict,
         fmt::format("the project has {} API keys, with the revoked ones. Only the operator "
@@ -105,8 +140,7 @@ ApiKeyHandler::Reply ApiKeyHandler::create(const Request& request) const {
                     keys.size())};
   }
   key.created_at = clock_.now();
-  const std::string text = issue_api_key(key, random_);
-  ZKP_CHECK(store_.accounts().add_api_key(key, caller.author()));
+  ZKP_TRY(key, add_once(key, caller));
   ordered_json body = api_key_json(key);
   body["key"] = text;
   http::Response reply = json_reply(201, body);

@@ -4,6 +4,7 @@
 
 #include "base/random.h"
 #include "cluster/gateway/requests/caller.h"
+#include "cluster/gateway/requests/fingerprints.h"
 #include "cluster/store/store.h"
 #include "io/http/message.h"
 
@@ -18,9 +19,13 @@ nlohmann::ordered_json api_key_json(const store::ApiKey& key);
 // key cannot revoke itself, so a project that has an administrator always keeps one.
 class ApiKeyHandler {
  public:
+  // A repeated creation with the same Idempotency-Key gets the same key for this long.
+  static constexpr std::chrono::hours kRepeatTime{1};
+
   // REQUIRES: the references outlive the handler.
-  ApiKeyHandler(store::Store& store, const base::Clock& clock, base::Random& random)
-      : store_(store), clock_(clock), random_(random) {}
+  ApiKeyHandler(store::Store& store, const Fingerprints& fingerprints, const base::Clock& clock,
+                base::Random& random)
+      : store_(store), fingerprints_(fingerprints), clock_(clock), random_(random) {}
 
   using Request = io::http::Request;
   using Reply = base::Result<io::http::Response>;
@@ -33,8 +38,12 @@ class ApiKeyHandler {
   // if the gateway needs no keys, and with permission_denied if the caller's key was revoked.
   // Unlike Access, this reads the store and not a cache, so a revoked key cannot create another.
   [[nodiscard]] base::Result<std::vector<store::ApiKey>> keys_to_change(const Caller& caller) const;
+  // Stores the key, and returns it as it is stored, which an earlier request may have done.
+  [[nodiscard]] base::Result<store::ApiKey> add_once(const store::ApiKey& key,
+                                                     const Caller& caller) const;
 
   store::Store& store_;
+  const Fingerprints& fingerprints_;
   const base::Clock& clock_;
   base::Random& random_;
 };

@@ -34,7 +34,8 @@ io::http::Awaitable<base::Result<std::shared_ptr<KnownKeys::Key>>> KnownKeys::fi
     }
     if (key || now > asked_at + times_.interval + kMaxReloadTime) {
       co_return base::Error{base::ErrorCode::unavailable,
-                            "cannot check the API key: the database does not answer"};
+                            "cannot check the API key: the database does not answer",
+                            base::Reason::database_failed};
     }
     boost::asio::steady_timer timer(co_await boost::asio::this_coro::executor, again_at);
     co_await timer.async_wait(io::http::kNoThrow);

@@ -39,6 +39,7 @@ nlohmann::ordered_json session_json(const Caller& caller, bool has_session) {
   nlohmann::ordered_json json{{"project", caller.project.value}, {"role", name_of(caller.role)}};
   if (caller.key_id) json["key_id"] = *caller.key_id;
   json["session"] = has_session;
+  if (caller.sees_all_metrics) json["all_metrics"] = true;
   return json;
 }
 
@@ -89,7 +90,7 @@ TokenHandler::Reply TokenHandler::issue(const http::Request& request) const {
 
 TokenHandler::Reply TokenHandler::show_session(const http::Request& request) {
   const Caller& caller = caller_of(request);
-  return json_reply(200, session_json(caller, caller.has_dashboard_session));
+  return json_reply(200, session_json(caller, caller.session.has_value()));
 }
 
 TokenHandler::Reply TokenHandler::log_in(const http::Request& request) const {
@@ -97,18 +98,23 @@ TokenHandler::Reply TokenHandler::log_in(const http::Request& request) const {
   if (!caller.key_id) {
     return Error{ErrorCode::conflict, "this gateway needs no login: it runs without API keys"};
   }
-  if (caller.has_dashboard_session) {
+  if (caller.session) {
     return Error{ErrorCode::permission_denied,
                  "a session cannot begin another one: send the API key"};
   }
-  const std::string token =
-      tokens_.issue({.key_id = *caller.key_id, .end = clock_.now() + kSessionDuration});
+  const std::string token = tokens_.issue({.key_id = *caller.key_id,
+                                           .end = clock_.now() + kSessionDuration,
+                                           .session_id = base::random_id(random_)});
   auto reply = json_reply(201, session_json(caller, true));
   reply.headers.emplace_back("Set-Cookie", set_cookie(request, token, kSessionDuration));
   return reply;
 }
 
-TokenHandler::Reply TokenHandler::log_out(const http::Request& request) {
+TokenHandler::Reply TokenHandler::log_out(const http::Request& request,
+                                          store::AccountStore& store) {
+  if (request.sender.has_value() && caller_of(request).session) {
+    ZKP_CHECK(store.end_session(*caller_of(request).session));
+  }
   auto reply = json_reply(200, nlohmann::ordered_json::object());
   reply.headers.emplace_back("Set-Cookie", set_cookie(request, "", {}));
   return reply;

@@ -2,6 +2,7 @@
 
 #include "base/random.h"
 #include "cluster/gateway/access/tokens.h"
+#include "cluster/store/accounts.h"
 #include "io/http/message.h"
 
 namespace zkp::cluster::gateway {
@@ -24,7 +25,8 @@ class TokenHandler {
   // These serve POST and DELETE /api/v1/session, which set and clear the dashboard's token. It is
   // in a cookie, because EventSource cannot send other headers, and scripts cannot read the cookie.
   Reply log_in(const io::http::Request& request) const;
-  static Reply log_out(const io::http::Request& request);
+  // Blocks. If the store cannot record the end, the cookie stays, so that the user can try again.
+  static Reply log_out(const io::http::Request& request, store::AccountStore& store);
 
  private:
   const Tokens& tokens_;

@@ -25,6 +25,7 @@ std::string Tokens::issue(const Grant& grant) const {
                        {"requests_per_second", grant.limits->max_requests_per_second},
                        {"request_bytes", grant.limits->max_request_bytes}};
   }
+  if (!grant.limits) claim["session"] = grant.session_id;
   const std::string text = base::to_hex(base::as_bytes(claim.dump()));
   return fmt::format("{}{}_{}", kPrefix, text, sign(text));
 }
@@ -41,6 +42,7 @@ std::optional<Grant> Tokens::read(std::string_view token) const {
   // The claim is signed, so it has the form that issue() writes.
   const auto claim = nlohmann::json::parse(base::as_text(base::from_hex(text).value()));
   Grant grant{.key_id = claim.at("key"), .end = base::from_unix_ms(claim.at("end_ms"))};
+  grant.session_id = claim.value("session", "");
   if (const auto limits = claim.find("limits"); limits != claim.end()) {
     grant.limits = VisitorLimits{.visitor = limits->at("visitor"),
                                  .circuits = limits->at("circuits"),

@@ -30,6 +30,7 @@ struct Grant {
   base::Time end{};    // The token expires at this time.
   // A session of the dashboard has no limits, and has all permissions of its API key.
   std::optional<VisitorLimits> limits;
+  std::string session_id = {};  // It tells apart the sessions that expire at the same time.
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 

@@ -53,7 +53,13 @@ base::Result<UsageKey> parse_usage_cursor(std::string_view text) {
   return Error{ErrorCode::invalid_argument, "cursor: want the next_cursor of a response"};
 }
 
-base::Result<UsageFilter> usage_filter_of(const http::Request& request, Day today) {
+Error only_for_operators() {
+  return {ErrorCode::permission_denied,
+          "the usage of other projects needs an API key from `zkp keys create --all-metrics`"};
+}
+
+// Returns a filter with only the period and the limit.
+base::Result<UsageFilter> period_of(const http::Request& request, Day today) {
   UsageFilter filter{.project = project_of(request)};
   ZKP_TRY(filter.last, date_of(request, "to", today));
   ZKP_TRY(filter.first,
@@ -63,14 +69,24 @@ base::Result<UsageFilter> usage_filter_of(const http::Request& request, Day toda
                  fmt::format("from, to: want a period of 1 to {} days, got {} to {}",
                              kMaxPeriod.count(), date_text(filter.first), date_text(filter.last))};
   }
+  ZKP_TRY(filter.limit, limit_of(request));
+  return filter;
+}
+
+base::Result<UsageFilter> usage_filter_of(const http::Request& request, Day today) {
+  ZKP_TRY(UsageFilter filter, period_of(request, today));
+  const std::string_view project = request.query_value("project").value_or("");
+  if (!project.empty() && project != filter.project.value) {
+    if (!caller_of(request).sees_all_metrics) return only_for_operators();
+    ZKP_TRY(filter.project, statement::ProjectId::parse(project));
+  }
   const std::string_view by = request.query_value("by").value_or("");
   filter.by_day = by != "circuit";
   if (filter.by_day && !by.empty() && by != "day") {
-    return Error{ErrorCode::invalid_argument, "by: want day or circuit"};
+    return Error{ErrorCode::invalid_argument, "by: want day, circuit or project"};
   }
   ZKP_TRY(filter.after, parse_usage_cursor(cursor_of(request)));
   if (!filter.by_day) filter.after.day = filter.first;  // The default first day moves at midnight.
-  ZKP_TRY(filter.limit, limit_of(request));
   return filter;
 }
 
@@ -103,7 +119,8 @@ double worker_seconds(const Usage& usage) { return static_cast<double>(usage.wor
 // The growth of the exact sum would show how long a task took (Caller::sees_times_of()).
 ordered_json usage_json(Usage usage, const Caller& caller) {
   constexpr std::uint64_t kMinuteMs = 60'000;
-  if (!caller.is_admin()) usage.worker_ms -= usage.worker_ms % kMinuteMs;
+  if (!caller.is_admin() && !caller.sees_all_metrics)
+    usage.worker_ms -= usage.worker_ms % kMinuteMs;
   return {{"proofs", usage.proofs},
           {"failed", usage.failed},
           {"cancelled", usage.cancelled},
@@ -124,6 +141,16 @@ base::Result<ordered_json> row_json(const UsageKey& key, const UsageRow& row, co
   ZKP_TRY(const std::uint64_t bytes, sizes.sum_of(row.holding->files));
   json["stored_bytes"] = bytes + row.holding->deleted_bytes;
   return json;
+}
+
+base::Status add_key_standing(const statement::RegisteredCircuit& id,
+                              const CircuitDirectory& directory, ordered_json& json) {
+  const auto circuit = directory.find_for_proofs(id.name.project, id.id_in_project());
+  if (!circuit.ok())
+    return circuit.error().code == ErrorCode::not_found ? base::Status() : circuit.error();
+  if (circuit->is_revoked) json["key_revoked"] = true;
+  if (label_of(*circuit) == statement::SetupKind::insecure) json["key_insecure"] = true;
+  return {};
 }
 
 void add_totals(const std::vector<store::UsageTotal>& totals, status::Metrics& metrics) {
@@ -150,6 +177,7 @@ void add_totals(const std::vector<store::UsageTotal>& totals, status::Metrics& m
 }  // namespace
 
 base::Result<http::Response> UsageHandler::get(const http::Request& request) const {
+  if (request.query_value("by") == "project") return get_projects(request);
   const Caller& caller = caller_of(request);
   const Day today = day_of(deps_.clock.now());
   ZKP_TRY(UsageFilter filter, usage_filter_of(request, today));
@@ -181,9 +209,56 @@ base::Result<http::Response> UsageHandler::get(const http::Request& request) con
   for (const auto& [key, row] : rows) {
     ZKP_TRY(ordered_json json, row_json(key, row, caller, deps_.sizes));
     if (!filter.by_day) json.erase("day");
+    if (!filter.by_day && row.holding != nullptr) {
+      ZKP_CHECK(add_key_standing(row.holding->circuit, deps_.directory, json));
+    }
     body["usage"].push_back(std::move(json));
   }
   return json_reply(200, body);
+}
+
+base::Result<http::Response> UsageHandler::get_projects(const http::Request& request) const {
+  const Caller& caller = caller_of(request);
+  if (!caller.sees_all_metrics) return only_for_operators();
+  if (!request.query_value("project").value_or("").empty()) {
+    return Error{ErrorCode::invalid_argument, "project: want none with by=project"};
+  }
+  ZKP_TRY(const UsageFilter period, period_of(request, day_of(deps_.clock.now())));
+  ZKP_TRY(auto usage, deps_.store.usage_of_projects(period.first, period.last));
+  ZKP_TRY(auto stored, stored_bytes(std::nullopt));
+  std::uint64_t all_bytes = 0;
+  for (const auto& [project, bytes] : stored) {
+    usage.projects.try_emplace(project);
+    all_bytes += bytes;
+  }
+  Usage total;
+  for (const auto& [project, used] : usage.projects) total.add(used);
+
+  ordered_json body{{"from", date_text(period.first)},    {"to", date_text(period.last)},
+                    {"complete", usage.is_complete},      {"stored_bytes", all_bytes},
+                    {"total", usage_json(total, caller)}, {"projects", ordered_json::array()}};
+  auto row = usage.projects.upper_bound({cursor_of(request)});
+  for (; row != usage.projects.end() && body["projects"].size() < period.limit; ++row) {
+    ordered_json& json = body["projects"].emplace_back(ordered_json{{"project", row->first.value}});
+    json.update(usage_json(row->second, caller));
+    json["stored_bytes"] = stored[row->first];
+  }
+  if (row != usage.projects.end()) body["next_cursor"] = std::prev(row)->first.value;
+  return json_reply(200, body);
+}
+
+base::Result<std::map<statement::ProjectId, std::uint64_t>> UsageHandler::stored_bytes(
+    const std::optional<statement::ProjectId>& only) const {
+  ZKP_TRY(const auto holdings, deps_.store.holdings(only, base::Time::max()));
+  std::map<statement::ProjectId, std::set<std::string>> files;
+  for (const Holding& holding : holdings) {
+    files[holding.circuit.name.project].insert(holding.files.begin(), holding.files.end());
+  }
+  std::map<statement::ProjectId, std::uint64_t> bytes;
+  for (const auto& [project, digests] : files) {
+    ZKP_TRY(bytes[project], deps_.sizes.sum_of(digests));
+  }
+  return bytes;
 }
 
 base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>& only,
@@ -191,16 +266,9 @@ base::Status UsageHandler::add_metrics(const std::optional<statement::ProjectId>
   ZKP_TRY(const auto totals, deps_.store.usage_totals(kMaxSeries, only));
   add_totals(totals, metrics);
 
-  ZKP_TRY(const auto holdings, deps_.store.holdings(only, base::Time::max()));
-  std::map<std::string, std::set<std::string>> files;  // The key is the project.
-  for (const Holding& holding : holdings) {
-    files[holding.circuit.name.project.value].insert(holding.files.begin(), holding.files.end());
-  }
+  ZKP_TRY(const auto stored, stored_bytes(only));
   std::vector<std::pair<std::uint64_t, std::string>> largest;
-  for (const auto& [project, digests] : files) {
-    ZKP_TRY(const std::uint64_t bytes, deps_.sizes.sum_of(digests));
-    largest.emplace_back(bytes, project);
-  }
+  for (const auto& [project, bytes] : stored) largest.emplace_back(bytes, project.value);
   std::ranges::sort(largest, std::greater());
   largest.resize(std::min(largest.size(), kMaxSeries));
   metrics.add("zkp_usage_stored_bytes", "Files of the project's circuits, each counted once",

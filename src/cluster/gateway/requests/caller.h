@@ -17,8 +17,8 @@ struct Caller {
   store::Role role = store::Role::read;
   std::uint64_t max_pending_tasks = 0;  // The project's quota, or 0 for none.
   std::optional<std::string> key_id;
-  bool has_dashboard_session = false;
-  bool sees_all_metrics = false;
+  std::optional<store::DashboardSession> session;  // It is set if the dashboard's cookie was sent.
+  bool sees_all_metrics = false;  // The caller is an operator, who sees the usage of all projects.
   // A visitor is an application's end user, whose browser has a token (tokens.h). The id is empty
   // for all other callers.
   std::string visitor;

@@ -71,6 +71,18 @@ base::Result<std::optional<base::Time>> time_parameter(const http::Request& requ
                fmt::format("{}: want a time of RFC 3339, such as 2027-01-31T09:00:00Z", name)};
 }
 
+base::Result<std::string> id_suffix_parameter(const http::Request& request) {
+  constexpr std::size_t kMaxDigits = 12;  // The last group of a UUID has this many.
+  const std::string_view text = request.query_value("id_suffix").value_or("");
+  if (text.size() <= kMaxDigits &&
+      text.find_first_not_of("0123456789abcdef") == std::string_view::npos) {
+    return std::string(text);
+  }
+  return Error{
+      ErrorCode::invalid_argument,
+      fmt::format("id_suffix: want up to {} hexadecimal digits in lower case", kMaxDigits)};
+}
+
 constexpr std::size_t kMaxShownNameBytes = 64;
 
 std::string advice_for_parameter(const std::string& name, const std::vector<std::string>& known) {
@@ -119,7 +131,13 @@ std::string cursor_of(const http::Request& request) {
 
 base::Result<store::TaskFilter> filter_of(const http::Request& request) {
   store::TaskFilter filter{.project = project_of(request)};
-  filter.circuit_type = request.query_value("circuit_type").value_or("");
+  ZKP_TRY(const std::string circuit, text_parameter(request, "circuit_type"));
+  filter.circuit_type = circuit;
+  if (const std::size_t end = circuit.find_first_of("@/"); end != std::string::npos) {
+    filter.circuit_type.resize(end);
+    filter.circuit_id = circuit[end] == '@' ? filter.project.value + ":" + circuit : circuit;
+  }
+  ZKP_TRY(filter.id_suffix, id_suffix_parameter(request));
   if (const auto text = request.query_value("status"); text && !text->empty()) {
     ZKP_TRY(filter.status, task::parse_status(*text));
   }
@@ -130,7 +148,7 @@ base::Result<store::TaskFilter> filter_of(const http::Request& request) {
   ZKP_TRY(filter.limit, limit_of(request));
   // An index serves each combination of the other filters, so their pages can be full.
   if (filter.labels.empty() && filter.worker.value.empty() && !filter.created_from &&
-      !filter.created_until) {
+      !filter.created_until && filter.circuit_id.empty() && filter.id_suffix.empty()) {
     filter.max_skipped = store::kSkipAll;
   }
   if (const std::string text = cursor_of(request); !text.empty()) {
@@ -188,9 +206,6 @@ nlohmann::ordered_json query_warnings(const http::Request& request,
                            advice_for_parameter(name, known));
     } else if (is_known && count == 2 && name != "label") {
       detail = fmt::format("only the first value of {} was used", shown);
-    } else if (name == "circuit_type" && count == 1 &&
-               value.find_first_of("@/") != std::string::npos) {
-      detail = "nothing can match: want the name of a circuit, without a version or a size";
     }
     if (!detail.empty()) warnings.push_back({{"parameter", shown}, {"detail", detail}});
     if (warnings.size() == base::InputErrors::kMaxDetails) break;

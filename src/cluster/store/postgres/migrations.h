@@ -27,7 +27,7 @@ namespace zkp::cluster::store::postgres {
 std::span<const char* const> migrations();
 // Returns the text of functions.sql as its only element.
 std::span<const char* const> functions();
-inline constexpr std::size_t kFunctionsRevision = 2;
+inline constexpr std::size_t kFunctionsRevision = 3;
 // Returns the two scripts that convert a database of format 1 (see ../format_1.h). They run before
 // and after the migrations of format 2.
 std::span<const char* const> format_1_conversion();

@@ -20,6 +20,15 @@ constexpr PgQuery kRevokeApiKey{
     "WITH revoked AS (UPDATE api_keys SET revoked_at = $2 WHERE id = $1 AND revoked_at IS NULL "
     "RETURNING project), logged AS (INSERT INTO audit_log (at, author, project, change) "
     "SELECT $2, $3::text, project, $4::text FROM revoked) SELECT id FROM api_keys WHERE id = $1"};
+constexpr PgQuery kEndSession{
+    "end_session",
+    "WITH added AS (INSERT INTO ended_sessions VALUES ($1, $2, $3) ON CONFLICT DO NOTHING) "
+    "DELETE FROM ended_sessions WHERE key_id = $1 AND expires_at < (SELECT expires_at "
+    "FROM ended_sessions WHERE key_id = $1 ORDER BY expires_at DESC OFFSET $4::bigint - 1 LIMIT "
+    "1)"};
+constexpr PgQuery kHasEnded{"has_ended",
+                            "SELECT 1 FROM ended_sessions WHERE key_id = $1 AND expires_at >= $2 "
+                            "HAVING bool_or(id = $3) OR count(*) >= $4"};
 constexpr PgQuery kAllowances{"allowances", "SELECT project, weight, most_slots FROM allowances"};
 constexpr PgQuery kSetAllowance{"set_allowance",
                                 "WITH changed AS (INSERT INTO allowances AS a VALUES ($1, $2, $3) "
@@ -44,6 +53,10 @@ constexpr PgQuery kAuditLog{
                                                        ", circuit_id LIMIT $6"
 constexpr PgQuery kUsageByDay{"usage_by_day", USAGE_BY("day")};
 constexpr PgQuery kUsageByCircuit{"usage_by_circuit", USAGE_BY(DAY("$2"))};
+constexpr PgQuery kUsageOfProjects{
+    "usage_of_projects", "SELECT project, '', " USAGE_SUMS
+                         " FROM usage_days "
+                         "WHERE day BETWEEN " DAY("$1") " AND " DAY("$2") " GROUP BY project"};
 constexpr PgQuery kUsageTotals{
     "usage_totals",
     "SELECT project COLLATE \"C\", substring(circuit_id FROM '^(?:.*:)?([^@/]+)'), " USAGE_SUMS
@@ -63,6 +76,12 @@ constexpr PgQuery kHoldings{
 
 Params project_or_null(const std::optional<ProjectId>& project) {
   return project ? Params().text(project->value) : Params().null();
+}
+Params params_of(const DashboardSession& session) {
+  Params params;
+  params.text(session.key_id).time(session.expires_at).text(session.id);
+  params.count(AccountStore::kMaxEndedSessions);
+  return params;
 }
 constexpr PgQuery kAddWorkerTime{"add_worker_time", "SELECT add_worker_time($1, $2, $3, $4)"};
 
@@ -88,6 +107,15 @@ class PostgresAccounts final : public AccountStore {
     params.text(id).time(now).text(author.name).text(text_of_revocation(id));
     ZKP_TRY(const Rows rows, database_.writer.run(alone(kRevokeApiKey, params)));
     return rows.empty() ? no_api_key(id) : base::Status();
+  }
+
+  base::Status end_session(const DashboardSession& session) override {
+    ZKP_CHECK(database_.writer.run(alone(kEndSession, params_of(session))));
+    return {};
+  }
+  base::Result<bool> has_ended(const DashboardSession& session) override {
+    ZKP_TRY(const Rows rows, database_.pool.read(kHasEnded, params_of(session)));
+    return !rows.empty();
   }
 
   base::Result<std::map<ProjectId, Allowance>> allowances() override {
@@ -130,6 +158,15 @@ class PostgresAccounts final : public AccountStore {
     const PgQuery& query = filter.by_day ? kUsageByDay : kUsageByCircuit;
     ZKP_TRY(page.rows, database_.all<Entry>(read_usage_row, query, params));
     return page;
+  }
+  base::Result<ProjectsUsage> usage_of_projects(Day first, Day last) override {
+    ProjectsUsage usage{.projects = {}, .is_complete = database_.usage_counter.catch_up()};
+    Params params;
+    params.number(first.time_since_epoch().count()).number(last.time_since_epoch().count());
+    ZKP_TRY(const auto totals,
+            database_.all<UsageTotal>(read_usage_total, kUsageOfProjects, params));
+    for (const UsageTotal& total : totals) usage.projects[total.project] = total.usage;
+    return usage;
   }
   base::Result<std::vector<UsageTotal>> usage_totals(
       std::size_t limit, const std::optional<ProjectId>& project) override {

@@ -36,8 +36,8 @@ constexpr PgQuery kOutlines{
 constexpr PgQuery kSearch{
     "search",
     "SELECT " ZKP_TASK_COLUMNS
-    ", s.is_match FROM search_tasks($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12) s, "
-    "LATERAL (SELECT (s.task).*) t ORDER BY t.id DESC"};
+    ", s.is_match FROM search_tasks($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14) "
+    "s, LATERAL (SELECT (s.task).*) t ORDER BY t.id DESC"};
 // This scan is much quicker for each task that does not match, but has no limit on their number.
 constexpr PgQuery kSearchStatusAndType{
     "search_status_and_type",
@@ -213,6 +213,7 @@ class PostgresTasks final : public TaskStore {
     params.text_or_null(filter.status ? name_of(*filter.status) : "");
     params.text_or_null(filter.circuit_type).texts(filter.labels).text_or_null(filter.worker.value);
     params.time(filter.created_from).time(filter.created_until);
+    params.text_or_null(filter.circuit_id).text_or_null(filter.id_suffix);
     ZKP_TRY(const Rows rows, database_.pool.read(kSearch, params));
     ZKP_TRY(std::vector<Task> tasks, rows.all<Task>(read_task));
     std::optional<TaskId> stopped_at;

@@ -12,7 +12,8 @@ namespace {
 // value to look for in the index.
 #define CANDIDATES(tables, id, condition)                                                  \
   "SELECT t.id, t.labels, t.status = ifnull(?5, t.status) AND ?6 IN ('', t.circuit_type) " \
-  "AND ?7 IN ('', t.worker_id) AND t.created_at >= ?8 AND t.created_at < ?9 FROM " tables  \
+  "AND ?7 IN ('', t.worker_id) AND t.created_at >= ?8 AND t.created_at < ?9 "              \
+  "AND ?10 IN ('', t.circuit_id) AND substr(t.id, 37 - length(?11)) = ?11 FROM " tables    \
   " WHERE " id " >= ?2 AND " id " < ?3 AND " condition " ORDER BY " id " DESC"
 const char* candidates_in(SearchIndex index) {
   switch (index) {
@@ -73,10 +74,10 @@ base::Result<TaskPage> search_tasks(DbConnection& connection, const TaskFilter& 
   std::optional<std::string_view> status;
   if (filter.status) status = name_of(*filter.status);
   // While this query is open, find_task() reads the same snapshot.
-  Query candidate(connection, candidates_in(index_for(filter)), filter.project, first, end, label,
-                  status, filter.circuit_type, filter.worker.value,
-                  filter.created_from.value_or(base::Time::min()),
-                  filter.created_until.value_or(base::Time::max()));
+  Query candidate(
+      connection, candidates_in(index_for(filter)), filter.project, first, end, label, status,
+      filter.circuit_type, filter.worker.value, filter.created_from.value_or(base::Time::min()),
+      filter.created_until.value_or(base::Time::max()), filter.circuit_id, filter.id_suffix);
   std::vector<task::Task> matches;
   std::optional<TaskId> stopped_at;
   for (std::size_t skipped = 0; matches.size() <= filter.limit && !stopped_at;) {

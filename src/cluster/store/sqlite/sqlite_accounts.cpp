@@ -59,6 +59,26 @@ class SqliteAccounts final : public AccountStore {
     });
   }
 
+  base::Status end_session(const DashboardSession& session) override {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
+      ZKP_CHECK(c.run("INSERT INTO ended_sessions VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+                      session.key_id, session.expires_at, session.id));
+      return c.run(
+          "DELETE FROM ended_sessions WHERE key_id = ?1 AND expires_at < (SELECT expires_at "
+          "FROM ended_sessions WHERE key_id = ?1 ORDER BY expires_at DESC LIMIT 1 OFFSET ?2 - 1)",
+          session.key_id, kMaxEndedSessions);
+    });
+  }
+  base::Result<bool> has_ended(const DashboardSession& session) override {
+    return database_.read([&](DbConnection& c) -> base::Result<bool> {
+      ZKP_TRY(const auto ended,
+              c.number("SELECT total(id = ?3) > 0 OR count(*) >= ?4 FROM ended_sessions "
+                       "WHERE key_id = ?1 AND expires_at >= ?2",
+                       session.key_id, session.expires_at, session.id, kMaxEndedSessions));
+      return ended > 0;
+    });
+  }
+
   base::Result<std::map<ProjectId, Allowance>> allowances() override {
     using Entry = std::pair<ProjectId, Allowance>;
     ZKP_TRY(
@@ -108,6 +128,15 @@ class SqliteAccounts final : public AccountStore {
                                  day_number(filter.first), day_number(filter.last),
                                  day_number(filter.after.day), filter.after.circuit, filter.limit));
     return UsagePage{std::move(rows)};
+  }
+  base::Result<ProjectsUsage> usage_of_projects(Day first, Day last) override {
+    constexpr const char* kSql =
+        "SELECT project, '', " USAGE_SUMS " FROM usage_days WHERE day BETWEEN ? AND ? GROUP BY 1";
+    ZKP_TRY(const auto totals,
+            database_.all<UsageTotal>(read_usage_total, kSql, day_number(first), day_number(last)));
+    ProjectsUsage usage;
+    for (const UsageTotal& total : totals) usage.projects[total.project] = total.usage;
+    return usage;
   }
   base::Result<std::vector<UsageTotal>> usage_totals(
       std::size_t limit, const std::optional<ProjectId>& project) override {

@@ -38,6 +38,27 @@ TEST_P(StoreConformance, ARevocationIsFinal) {
             base::ErrorCode::not_found);
 }
 
+TEST_P(StoreConformance, AnEndedSessionStaysEndedAfterManyOthers) {
+  AccountStore& accounts = store_->accounts();
+  const auto session = [&](std::size_t ms, const char* id = "a") {
+    return DashboardSession{"key", now_ + base::Duration(ms), id};
+  };
+  EXPECT_FALSE(ok(accounts.has_ended(session(1))));
+  ok(accounts.end_session(session(1)));
+  ok(accounts.end_session(session(1)));
+  EXPECT_TRUE(ok(accounts.has_ended(session(1))));
+  EXPECT_FALSE(ok(accounts.has_ended(session(1, "b"))));
+  EXPECT_FALSE(ok(accounts.has_ended(session(0, "b"))));
+
+  constexpr std::size_t kCount = AccountStore::kMaxEndedSessions + 5;
+  for (std::size_t ms = 2; ms <= kCount; ++ms) ok(accounts.end_session(session(ms, "c")));
+  EXPECT_TRUE(ok(accounts.has_ended(session(1))));
+  for (std::size_t ms = 2; ms <= kCount; ++ms)
+    EXPECT_TRUE(ok(accounts.has_ended(session(ms, "c"))));
+  EXPECT_FALSE(ok(accounts.has_ended(session(10, "b"))));
+  EXPECT_FALSE(ok(accounts.has_ended({"other key", now_, "c"})));
+}
+
 TEST_P(StoreConformance, TheAuditLogSaysWhoChangedWhat) {
   const Author client{"key 0123456789abcdef"};
   const ApiKey key = new_key("shop");

@@ -288,6 +288,23 @@ TEST_P(StoreConformance, UsageCountsEachTaskOnceWithAllItsAttemptsAndOutlivesIt)
   EXPECT_THAT(ok(store_->accounts().usage(all_days({"other"}))).rows, IsEmpty());
 }
 
+TEST_P(StoreConformance, EachProjectHasItsSumForAPeriod) {
+  const Day day = day_of(now_);
+  for (int i = 0; i < 3; ++i, now_ += days(1)) {
+    for (const auto& [project, circuit] :
+         {std::pair("shop", CircuitId("test/1")), {"shop", "test/2"}, {"bank", "test/1"}}) {
+      ok(store_->accounts().add_worker_time({project}, circuit, milliseconds(1 << i), now_));
+    }
+  }
+  const auto sums = [&](int first, int last) {
+    return ok(store_->accounts().usage_of_projects(day + days(first), day + days(last))).projects;
+  };
+  using Sums = std::map<ProjectId, Usage>;
+  EXPECT_EQ(sums(0, 1), (Sums{{{"bank"}, {.worker_ms = 3}}, {{"shop"}, {.worker_ms = 6}}}));
+  EXPECT_EQ(sums(2, 2), (Sums{{{"bank"}, {.worker_ms = 4}}, {{"shop"}, {.worker_ms = 8}}}));
+  EXPECT_EQ(sums(3, 4), Sums{});
+}
+
 TEST_P(StoreConformance, UsageHasPeriodsAndPages) {
   ok(add_version(kVote, version_with("sha256:1")));
   const Day day = day_of(now_);

@@ -46,11 +46,12 @@ TEST_P(StoreConformance, RandomSearchesFindExactlyTheMatchingTasks) {
   const auto draw = [&](std::uint64_t choices) { return random_.next_u64() % choices; };
   const auto label = [&](const char* key) { return std::pair(key, std::to_string(draw(2))); };
   publish("test/1");
+  publish("test/2");
   publish("merkle_tree/1,1");
   const base::Time began = now_;
   std::vector<task::Task> tasks;
   for (int i = 0; i < 40; ++i) {
-    Submission next = submission(draw(2) == 0 ? "test/1" : "merkle_tree/1,1");
+    Submission next = submission(std::array{"test/1", "test/2", "merkle_tree/1,1"}.at(draw(3)));
     if (draw(4) == 0) next.project = {"other"};
     for (const char* key : {"a", "b"}) {
       if (draw(4) != 0) next.options.labels.insert(label(key));
@@ -66,6 +67,9 @@ TEST_P(StoreConformance, RandomSearchesFindExactlyTheMatchingTasks) {
     if (draw(3) == 0)
       filter.status = draw(2) == 0 ? task::Status::completed : task::Status::assigned;
     if (draw(3) == 0) filter.circuit_type = "test";
+    if (!filter.circuit_type.empty() && draw(2) == 0) filter.circuit_id = "test/2";
+    if (draw(6) == 0)
+      filter.id_suffix = tasks[draw(40)].id.to_string().substr(draw(2) == 0 ? 24 : 35);
     if (draw(3) == 0) filter.worker = {"worker-2"};
     if (draw(3) == 0) filter.created_from = began + base::Duration(draw(30));
     if (draw(3) == 0) filter.created_until = now_ - base::Duration(draw(30));
@@ -82,6 +86,8 @@ TEST_P(StoreConformance, RandomSearchesFindExactlyTheMatchingTasks) {
     for (const task::Task& task : tasks) {
       if (task.project == filter.project && task.status == filter.status.value_or(task.status) &&
           task.statement.circuit.name().name.starts_with(filter.circuit_type) &&
+          task.statement.circuit.to_string().starts_with(filter.circuit_id) &&
+          task.id.to_string().ends_with(filter.id_suffix) &&
           task.worker.value.starts_with(filter.worker.value) &&
           task.created_at >= filter.created_from.value_or(began) &&
           task.created_at < filter.created_until.value_or(base::Time::max()) &&

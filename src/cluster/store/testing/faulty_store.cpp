@@ -253,6 +253,12 @@ class FaultyStore::Accounts final : public AccountStore {
                               base::Time now) override {
     return FORWARD(revoke_api_key(id, author, now));
   }
+  base::Status end_session(const DashboardSession& session) override {
+    return FORWARD(end_session(session));
+  }
+  base::Result<bool> has_ended(const DashboardSession& session) override {
+    return FORWARD(has_ended(session));
+  }
   base::Result<std::map<ProjectId, Allowance>> allowances() override {
     return FORWARD(allowances());
   }
@@ -269,6 +275,9 @@ class FaultyStore::Accounts final : public AccountStore {
   }
   base::Result<UsagePage> usage(const UsageFilter& filter) override {
     return FORWARD(usage(filter));
+  }
+  base::Result<ProjectsUsage> usage_of_projects(Day first, Day last) override {
+    return FORWARD(usage_of_projects(first, last));
   }
   base::Result<std::vector<UsageTotal>> usage_totals(
       std::size_t limit, const std::optional<ProjectId>& project) override {
