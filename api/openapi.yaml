@@ -1052,7 +1052,7 @@ paths:
           example: "2027-01-31"
         - name: by
           in: query
-          description: With `circuit`, each version has one row for the whole period. With `project`, each project has one
+          description: With `circuit` or `project`, each version or each project has one row for the whole period
           schema: {enum: [day, circuit, project], default: day}
         - name: project
           in: query

@@ -48,13 +48,13 @@ const keyRow = (session, refresh) => (key) =>
 
 const logRow = (entry) => row(`${entry.at} ${entry.change}`, logColumns, [time(entry.at), entry.author, entry.change]);
 
-function createForm({ state, refresh }) {
+function createForm({ state, redraw, refresh }) {
   const create = async (event) => {
     event.preventDefault();
     const form = event.currentTarget;
     const { label, role, rate } = form.elements;
     const body = { label: label.value.trim(), role: role.value };
-    if (rate.value) body.requests_per_second = Number(rate.value);
+    if (rate.value) body.requests_per_second = Number(rate.value); // The field's pattern allows only digits.
     state.created = state.problem = null;
     try {
       state.created = await call("POST", "/api/v1/api-keys", { body });
@@ -62,18 +62,20 @@ function createForm({ state, refresh }) {
     } catch (problem) {
       state.problem = problem;
     }
+    redraw();
     refresh();
   };
   const roleOptions = roles.map((name) => h("option", { value: name, selected: name === "submit" }, name));
   return h("form", { id: "create", class: "filters", onsubmit: create }, [
     labelled(
       "Label",
-      h("input", { id: "label", name: "label", required: true, maxlength: 100, autocomplete: "off", placeholder: "the shop's server" }),
+      h("input", { id: "label", name: "label", required: true, autocomplete: "off", placeholder: "the shop's server" }),
     ),
     labelled("Role", h("select", { id: "role", name: "role" }, roleOptions)),
     labelled(
       "Requests per second",
-      h("input", { id: "rate", name: "rate", type: "number", min: 1, max: 1000000, placeholder: "no limit" }),
+      // Not the type `number`, which drops letters and commas while they are typed.
+      h("input", { id: "rate", name: "rate", inputmode: "numeric", pattern: "[0-9]{1,7}", title: "Only digits", placeholder: "no limit" }),
     ),
     h("button", { class: "primary" }, "Create a key"),
   ]);
@@ -88,13 +90,13 @@ export const accessPage = {
     return { keys, entries, next };
   },
 
-  view({ route, session, data: { keys, entries, next }, state, refresh }) {
+  view({ route, session, data: { keys, entries, next }, state, redraw, refresh }) {
     const { created, problem } = state;
     const inUseFirst = keys.toSorted((a, b) => Boolean(a.revoked_at) - Boolean(b.revoked_at));
     return [
       head("Access", h("p", { class: "quiet" }, `Project ${session.project}`)),
       card("API keys", { id: "api-keys" }, [
-        session.key_id ? createForm({ state, refresh }) : h("p", {}, WITHOUT_KEYS),
+        session.key_id ? createForm({ state, redraw, refresh }) : h("p", {}, WITHOUT_KEYS),
         problemView("create-problem", problem),
         h(
           "div",
@@ -109,7 +111,7 @@ export const accessPage = {
           ? table("Table of API keys", keyColumns, inUseFirst.map(keyRow(session, refresh)))
           : session.key_id && empty("No keys yet."),
       ]),
-      tokenCard({ state, refresh }),
+      tokenCard({ state, redraw }),
       card(
         "Audit log",
         { id: "audit-log" },

@@ -1,10 +1,11 @@
 // Calls the HTTP API (api/openapi.yaml). The browser sends the session's cookie with each call.
 
-// Why a call failed. `status` is 0 if the gateway did not answer.
+// Why a call failed. `status` is 0 if the gateway did not answer. `code` is the end of the problem's type.
 export class Problem extends Error {
-  constructor(status, detail, errors = [], reason) {
+  constructor(status, detail, { errors = [], reason, type } = {}) {
     super(detail);
     this.status = status;
+    this.code = type?.replace("urn:zkp:problem:", "");
     this.reason = reason;
     this.errors = errors; // [{ pointer, detail }]
   }
@@ -13,36 +14,78 @@ export class Problem extends Error {
 // A gateway that restarts keeps its connections waiting. Then it is better to say so than to wait.
 const READ_MS = 8_000;
 const CHANGE_MS = 60_000;
+const RATE_PAUSE_MS = 1000;
+const MAX_RATE_PAUSES = 60;
 
-// `json` is the text of the body, for callers that have it already.
-export async function call(method, path, { body, json = JSON.stringify(body), key } = {}) {
-  const signal = AbortSignal.timeout(method === "GET" ? READ_MS : CHANGE_MS);
+let actor = null; // { keyId, onLost, changes }
+
+// All tabs share one cookie. From now on, the gateway refuses this tab's calls unless the cookie is for this session's key.
+// Then, or when the session ends, `onLost` gets the problem and the method of the call.
+export function actAs(session, onLost) {
+  actor = session && { keyId: session.key_id ?? "none", onLost, changes: new Map() };
+}
+
+const newId = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
+// A page makes several requests at once, which can be more than its API key allows in a second.
+async function fetchWithinRate(path, request) {
+  for (let pauses = 0; ; pauses++) {
+    const signal = AbortSignal.timeout(request.method === "GET" ? READ_MS : CHANGE_MS);
+    const response = await fetch(path, { ...request, signal });
+    const text = await response.text();
+    const isOverRate = response.status === 429 && response.headers.has("RateLimit-Limit");
+    if (!isOverRate || pauses === MAX_RATE_PAUSES) return { response, text };
+    await new Promise((resolve) => setTimeout(resolve, RATE_PAUSE_MS));
+  }
+}
+
+async function send(method, path, { json, key, asText, id = newId() }) {
+  const sender = actor;
   // The gateway repeats this key, which shows if a proxy has mixed up two answers.
-  const headers = { "Idempotency-Key": crypto.getRandomValues(new Uint32Array(4)).join("-") };
+  const headers = { "Idempotency-Key": id };
   if (json !== undefined) headers["Content-Type"] = "application/json";
   if (key) headers.Authorization = `Bearer ${key}`;
-  let response, text;
-  try {
-    response = await fetch(path, { method, headers, signal, body: json });
-    text = await response.text();
-  } catch {
+  if (sender) headers["X-Key-Id"] = sender.keyId;
+  const { response, text } = await fetchWithinRate(path, { method, headers, body: json }).catch(() => {
     throw new Problem(0, "The gateway does not answer.");
-  }
-  if (![null, headers["Idempotency-Key"]].includes(response.headers.get("Idempotency-Key"))) {
+  });
+  if (![null, id].includes(response.headers.get("Idempotency-Key"))) {
     throw new Problem(0, "The server has sent the answer to another request.");
   }
   const isJson = /\bjson\b/.test(response.headers.get("Content-Type") ?? "");
-  const content = isJson ? JSON.parse(text) : text;
-  if (response.ok) return content;
-  throw new Problem(
-    response.status,
-    content.detail ?? `The server answered with status ${response.status}.`,
-    content.errors,
-    content.reason,
-  );
+  if (response.ok) return isJson && !asText ? JSON.parse(text) : text;
+  const content = isJson ? JSON.parse(text) : {};
+  const problem = new Problem(response.status, content.detail ?? `The server answered with status ${response.status}.`, content);
+  if (sender === actor && (problem.status === 401 || problem.code === "other_key")) sender?.onLost(problem, method);
+  throw problem;
 }
 
-export const get = (path) => call("GET", path);
+// `json` is the text of the body, for callers that have it already.
+//
+// A change does its work once. While it is under way, the same call gets the same answer. After a failure, it is sent with the
+// same Idempotency-Key, because only its answer may have been lost. A conflict shows that this key is of no further use.
+export function call(method, path, { body, json = JSON.stringify(body), key } = {}) {
+  if (!actor) return send(method, path, { json, key });
+  const { changes } = actor;
+  const name = `${method} ${path} ${json}`;
+  if (!changes.has(name)) changes.set(name, { id: newId() });
+  const change = changes.get(name);
+  change.answer ??= send(method, path, { json, id: change.id }).then(
+    (content) => {
+      changes.delete(name);
+      return content;
+    },
+    (problem) => {
+      change.answer = null;
+      if (problem.status === 409) changes.delete(name);
+      throw problem;
+    },
+  );
+  return change.answer;
+}
+
+export const get = (path) => send("GET", path, {});
+export const getText = (path) => send("GET", path, { asText: true });
 
 export const taskPath = (id) => `/api/v1/proof/${encodeURIComponent(id)}`;
 export const circuitPath = (name) => `/api/v1/circuits/${encodeURIComponent(name)}`;

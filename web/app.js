@@ -3,25 +3,26 @@
 // A page is an object with
 //   title(route)                   the title of the window
 //   load(route, session, before)   gets what the page shows from the API. `before`: what it returned last, if anything
-//   view(context)                  returns the page's elements. context: { route, session, health, data, state, redraw, refresh }.
-//                                  `state` is an object that lives until another page is opened
+//   view(context)                  returns the page's elements. context: { route, session, health, data, state, kept, redraw, refresh }.
+//                                  `state` is an object that lives until another page is opened. `kept` also returns with Back
 //   follow?(route, refresh)        calls `refresh` when something has changed; returns a function that ends this
-import { Problem } from "./api.js";
+import { actAs, Problem } from "./api.js";
 import { accessPage } from "./access_page.js";
 import { circuitPage } from "./circuit_page.js";
 import { circuitsPage } from "./circuits_page.js";
 import { h, update } from "./dom.js";
-import { clockTime } from "./format.js";
 import { accountView, problemsView } from "./frame.js";
 import { problemOf, readHealth } from "./health.js";
 import { loginView } from "./login.js";
 import { overviewPage } from "./overview_page.js";
-import { head } from "./parts.js";
+import { closeDialogs, head, say } from "./parts.js";
 import { readRoute } from "./route.js";
-import { readSession } from "./session.js";
+import { logOut, readSession } from "./session.js";
 import { taskPage } from "./task_page.js";
 import { tasksPage } from "./tasks_page.js";
 import { usagePage } from "./usage_page.js";
+import { beginVisit, forgetVisits } from "./visits.js";
+import { forgetWarnings } from "./warnings.js";
 import { workerPage } from "./worker_page.js";
 import { workersPage } from "./workers_page.js";
 
@@ -45,21 +46,34 @@ function pageOf({ page, name }) {
 
 const main = document.getElementById("main");
 let session = null; // null until somebody is logged in
-let health = { problems: [] };
-let view = null; // the open page: { page, route, state, data, loadedAt, problem, isLoading, isStale, takesFocus, stop }
+let health = {}; // It has no list of problems until it has been read.
+let view = null; // the open page: { page, route, visit, state, data, loadedAt, problem, isLoading, isStale, takesFocus, scroll, stop }
 let timer = 0;
 
+// The links to other pages of a list are at its end.
+const showList = () => {
+  const title = main.querySelector(".pages")?.closest("section").querySelector("h2");
+  title?.scrollIntoView();
+  title?.focus();
+};
+
 function open() {
+  closeDialogs();
   const route = readRoute();
   const page = pageOf(route);
+  const visit = beginVisit();
+  const { scrollY } = visit;
+  const scroll = scrollY === undefined ? null : () => scrollTo(0, scrollY);
   const isSamePage = view?.page === page && view.route.name === route.name;
   if (isSamePage) {
-    view.route = route; // only its filters changed
+    // Only its filters or its cursor have changed.
+    const isOtherPart = route.query.after !== view.route.query.after;
+    Object.assign(view, { route, visit, scroll: scroll ?? (isOtherPart ? showList : null) });
     refresh();
     return;
   }
   view?.stop?.();
-  const opened = { page, route, state: {}, takesFocus: view !== null };
+  const opened = { page, route, visit, scroll, state: {}, takesFocus: view !== null };
   opened.stop = page.follow?.(route, () => opened === view && refresh());
   view = opened;
   document.title = `${page.title(route)} · zkp-network`;
@@ -70,6 +84,7 @@ function open() {
 // Loads again what the page shows. A call while it loads makes it load once more.
 async function refresh() {
   const mine = view;
+  if (!mine) return;
   mine.isStale = true;
   if (mine.isLoading) return;
   mine.isLoading = true;
@@ -92,38 +107,44 @@ async function load(mine) {
     readHealth(session),
     mine.page.load(route, session, mine.data),
   ]);
-  const problems = [healthRead, pageRead].flatMap((read) => read.reason ?? []);
-  const unexpected = problems.find((problem) => !(problem instanceof Problem));
+  const unexpected = [healthRead.reason, pageRead.reason].find((problem) => problem && !(problem instanceof Problem));
   if (unexpected) throw unexpected;
   if (mine !== view) return;
-  if (problems.some((problem) => problem.status === 401)) {
-    showLogin();
-    return;
-  }
-  if (healthRead.value) health = { cluster: health.cluster, ...healthRead.value }; // the last known cluster
+  if (healthRead.value) health = { cluster: health.cluster, clusterAt: health.clusterAt, ...healthRead.value }; // the last known cluster
   mine.problem = pageRead.reason;
+  if ([403, 404].includes(mine.problem?.status)) mine.data = undefined;
   if (mine.problem) return;
   mine.data = pageRead.value;
   mine.dataRoute = route;
   mine.loadedAt = new Date();
 }
 
+// Returns the time of what the page shows, if that could not be refreshed.
+function outdatedSince() {
+  if (view.problem) return view.data && view.loadedAt;
+  return health.isUnreadable && health.clusterAt;
+}
+
 function draw() {
-  const since = view.problem && view.data && view.loadedAt;
-  update(document.getElementById("header"), ...accountView({ route: view.route, session, health, logOut: showLogin }));
-  update(document.getElementById("problems"), problemsView(health, view.route, since && clockTime(since)));
+  if (!view) return;
+  update(document.getElementById("header"), ...accountView({ route: view.route, session, health, logOut: endSession }));
+  update(document.getElementById("problems"), problemsView(health, view.route, outdatedSince()));
   update(main, ...content());
-  if (!view.takesFocus) return;
-  // The focus moves as soon as the page replaces another one, even without its data, and then stays where the user puts it.
-  view.takesFocus = false;
-  scrollTo(0, 0);
-  main.querySelector("h1").focus();
+  if (view.takesFocus) {
+    // The focus moves as soon as the page replaces another one, even without its data, and then stays where the user puts it.
+    view.takesFocus = false;
+    scrollTo(0, 0);
+    main.querySelector("h1").focus();
+  }
+  if (view.dataRoute !== view.route) return;
+  view.scroll?.();
+  view.scroll = null;
 }
 
 function content() {
   if (view.data) {
-    const { state, data, dataRoute: route } = view;
-    return view.page.view({ route, session, health, data, state, redraw: draw, refresh });
+    const { state, visit, data, dataRoute: route } = view;
+    return view.page.view({ route, session, health, data, state, kept: visit.kept, redraw: draw, refresh });
   }
   if (view.problem)
     return [
@@ -134,32 +155,74 @@ function content() {
   return [head(view.page.title(view.route)), h("p", { class: "hidden", role: "status" }, "Loading"), ...blocks];
 }
 
-function showLogin() {
+// Nothing that was shown or typed for one API key may stay for the next.
+function forgetSession() {
   view?.stop?.();
   clearTimeout(timer);
   view = session = null;
-  health = { problems: [] };
-  document.title = "Log in · zkp-network";
+  health = {};
+  actAs(null);
+  forgetVisits();
+  forgetWarnings();
+  closeDialogs();
   update(document.getElementById("header"), ...accountView({}));
   update(document.getElementById("problems"));
-  update(main, loginView(start));
+  update(main);
+}
+
+function showLogin(notice) {
+  forgetSession();
+  document.title = "Log in · zkp-network";
+  update(main, loginView(notice, () => start("The key is valid, but this browser has not kept the cookie. Allow cookies for this site.")));
   document.getElementById("key").focus();
 }
 
-async function start() {
+async function endSession() {
+  const ending = session;
+  try {
+    await logOut();
+    if (session === ending) showLogin();
+  } catch (problem) {
+    if (session === ending) say(`You are still logged in. ${problem.message}`);
+  }
+}
+
+async function onSessionLost({ status }, method) {
+  const outcome = method === "GET" ? "" : " Your last action was not carried out.";
+  if (status === 401) {
+    showLogin(`Your session has ended.${outcome}`);
+    return;
+  }
+  forgetSession();
+  await start();
+  if (session) say(`The login has changed, perhaps in another tab. This tab now shows the project ${session.project}.${outcome}`);
+}
+
+// `notice` is for the login form, if that is needed.
+async function start(notice) {
   try {
     session = await readSession();
-    open();
   } catch (error) {
     if (error.status === 401) {
-      showLogin();
+      showLogin(notice);
       return;
     }
+    const problems = [await problemOf(error)];
     update(document.getElementById("header"), ...accountView({}));
-    update(document.getElementById("problems"), problemsView({ problems: [problemOf(error)] }, readRoute()));
+    update(document.getElementById("problems"), problemsView({ problems }, readRoute()));
     update(main, head("The network is not available"));
     timer = setTimeout(start, REFRESH_MS);
+    return;
   }
+  actAs(session, onSessionLost);
+  open();
+}
+
+// The second click of a double click would repeat the first, or hit the button that has taken the place of the first one.
+function ignoreSecondClick(event) {
+  if (event.detail < 2 || !event.target.closest("button, a.button")) return;
+  event.preventDefault();
+  event.stopPropagation();
 }
 
 // The part of the address behind # names a page, so this link cannot use it.
@@ -167,6 +230,7 @@ document.getElementById("skip").addEventListener("click", (event) => {
   event.preventDefault();
   main.focus();
 });
+addEventListener("click", ignoreSecondClick, { capture: true });
 addEventListener("hashchange", () => session && open());
-document.addEventListener("visibilitychange", () => document.hidden || (view && refresh()));
+document.addEventListener("visibilitychange", () => document.hidden || refresh());
 start();

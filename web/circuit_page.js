@@ -4,20 +4,13 @@ import { loadTimes, timesView } from "./circuit_times.js";
 import { h } from "./dom.js";
 import { count, isForgeable, proofSystem, size } from "./format.js";
 import { inputForm } from "./input_form.js";
-import { askingFirst, badge, card, copyable, empty, facts, head, keyLinks, plainList, say, sayOutcome, smallButton } from "./parts.js";
+import { keyAlarm, setupView } from "./key_trust.js";
+import { askingFirst, badge, card, copyable, empty, facts, head, keyDownloads, plainList, say, sayOutcome, smallButton, versionBadges, withCode } from "./parts.js";
 import { problemView } from "./problem_view.js";
-import { link } from "./route.js";
+import { link, queryText } from "./route.js";
 import { may } from "./session.js";
 
 const MOST_VERSIONS = 10; // the latest ones; the current and the chosen one are shown too
-
-const setups = {
-  verified: "Safe if one contributor to its ceremony deleted their secret. The ceremony was verified.",
-  contributed: "Safe if one contributor to its ceremony deleted their secret. This network did not verify the ceremony.",
-  ceremony: "Safe if one contributor to its ceremony deleted their secret.",
-  development: "Whoever made this key can forge proofs. Do not use it in production.",
-  insecure: "Everybody can forge proofs with this key.",
-};
 
 const timings = {
   fastest: "The time of a single proof can reveal private inputs to whoever measures it.",
@@ -25,13 +18,13 @@ const timings = {
 };
 
 const fileLinks = ({ verification_key: key, verifier, setup }) =>
-  h("span", { class: "links" }, keyLinks(key, !isForgeable(setup) && verifier));
+  h("span", { class: "row" }, keyDownloads(key, !isForgeable(setup) && verifier));
 
 const keyFacts = (circuit) =>
   facts([
     ["Proof system", proofSystem(circuit.proof_system, circuit.curve)],
     ["Constraints", circuit.constraint_count && count(circuit.constraint_count)],
-    ["Key", circuit.setup && h("span", {}, badge(circuit.setup), " ", setups[circuit.setup])],
+    ["Key", setupView(circuit.setup)],
     ["Timing", circuit.timing && `${circuit.timing}. ${timings[circuit.timing] ?? ""}`],
     ["Warning", circuit.key_warnings?.map((warning) => `${warning}.`).join(" ")],
     [
@@ -43,7 +36,7 @@ const keyFacts = (circuit) =>
       circuit.references_digest &&
         copyable("the digest of the references", circuit.references_digest.replace("sha256:", ""), "short"),
     ],
-    ["Not checked", circuit.not_checked],
+    ["Not checked", circuit.not_checked && withCode(circuit.not_checked)],
     ["Problem", circuit.failure],
     ["Files", circuit.verification_key && circuit.status !== "revoked" && fileLinks(circuit)],
   ]);
@@ -88,8 +81,9 @@ function versionView(version, shown, context) {
       version.circuit === shown
         ? h("strong", {}, version.circuit)
         : h("a", { href: link("circuits", version.circuit) }, version.circuit),
-      version.current && version.status !== "revoked" ? badge("active", "current") : badge(version.status),
-      mayChange && version.status === "available" && useButton(version, context.refresh),
+      version.current && badge("current"),
+      versionBadges(version),
+      mayChange && version.status === "available" && version.setup !== "insecure" && useButton(version, context.refresh),
       mayChange && deleteButton(version.circuit, "Delete", link("circuits", version.circuit_type), context),
     ]),
     refusalView(version.circuit, context.state),
@@ -112,42 +106,59 @@ const builtInKeys = ({ circuits }) =>
 
 const command = (name) => `zkp proof submit ${name} --inputs input.json --wait`;
 
+// A name whose keys are all insecure has no current version. The list of circuits then has its latest one.
+async function findCircuit(name) {
+  try {
+    return await get(circuitPath(name));
+  } catch (problem) {
+    if (problem.status !== 409) throw problem;
+    for (let cursor = name.slice(0, -1); cursor !== undefined; ) {
+      const page = await get(`/api/v1/circuits?${queryText({ cursor })}`);
+      const latest = page.circuits.find((circuit) => circuit.circuit_type === name);
+      if (latest) return get(circuitPath(latest.circuit));
+      cursor = page.next_cursor;
+    }
+    throw problem;
+  }
+}
+
+function proveView({ name, circuit, session, state, kept, redraw }) {
+  if (circuit.status === "revoked") return h("p", {}, "This version takes no tasks. Choose one with another key.");
+  return may(session, "submit") ? inputForm({ name, circuit, state, kept, redraw }) : h("p", {}, "Your API key only allows to read.");
+}
+
 export const circuitPage = {
   title: ({ name }) => name,
 
   async load({ name }, session, before) {
-    const circuit = await get(circuitPath(name));
+    const circuit = await findCircuit(name);
     const all = circuit.versions ?? [];
     const isOlder = !circuit.current && all.length > MOST_VERSIONS;
     const current = isOlder ? await get(circuitPath(circuit.circuit_type)).catch(() => circuit) : circuit;
     const shown = all.length ? new Set([...all.slice(-MOST_VERSIONS), circuit.circuit, current.circuit]) : [];
     const others = [...shown].sort((first, second) => second.split("@")[1] - first.split("@")[1]);
     const versions = await Promise.all(others.map((id) => (id === circuit.circuit ? circuit : get(circuitPath(id)))));
-    return { circuit, versions, times: await loadTimes(name, circuit.circuit_type, before?.times) };
+    return { circuit, versions, times: await loadTimes(name, before?.times) };
   },
 
   view({ route: { name }, data: { circuit, versions, times }, ...context }) {
-    const { session, state, redraw } = context;
+    const { session } = context;
     const isBuiltIn = circuit.statement !== undefined;
+    const nameInTasks = isBuiltIn || circuit.current ? name : circuit.circuit;
     return [
-      head(name, isBuiltIn ? badge("built-in", "built in") : badge(circuit.status)),
+      head(name, isBuiltIn ? badge("built-in", "built in") : versionBadges(circuit)),
+      keyAlarm(circuit),
       isBuiltIn && h("p", { class: "lead", id: "statement" }, `The prover ${circuit.statement}.`),
       h("div", { class: "columns", id: "about" }, [
         h("div", { class: "stack", id: "proofs" }, [
-          card(
-            "Prove",
-            { id: "prove" },
-            may(session, "submit")
-              ? inputForm({ name, circuit, state, redraw })
-              : h("p", {}, "Your API key only allows to read."),
-          ),
-          timesView(circuit.circuit_type, times),
+          card("Prove", { id: "prove" }, proveView({ ...context, name: nameInTasks, circuit })),
+          timesView(name, times),
         ]),
         h("div", { class: "stack", id: "keys" }, [
           isBuiltIn
             ? card("Keys", { id: "shapes" }, builtInKeys(circuit))
             : card("Versions", { id: "versions" }, plainList(versions.map((version) => versionView(version, circuit.circuit, context)))),
-          card("On the command line", { id: "command" }, copyable("the command", command(name))),
+          card("On the command line", { id: "command" }, copyable("the command", command(nameInTasks))),
           !isBuiltIn && may(session, "register") && deleteCard(circuit.circuit_type, context),
         ]),
       ]),

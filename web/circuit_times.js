@@ -2,14 +2,14 @@
 import { get, Problem, taskPath } from "./api.js";
 import { h } from "./dom.js";
 import { count, duration } from "./format.js";
-import { badge, card, empty, plainList, row, table } from "./parts.js";
+import { badge, card, empty, keyBadges, plainList, row, table } from "./parts.js";
 import { link, queryText } from "./route.js";
 import { longestStage, stageBar, stageLegend, totalOf, whyNoStages } from "./stages.js";
 import { taskLink } from "./task_table.js";
 
 /**
  * @typedef {import("./stages.js").Measured & { task_id: string, circuit: string, prove_ms?: number,
- *   created_at: string, completed_at: string }} Task
+ *   created_at: string, completed_at: string, key_revoked?: boolean, key_insecure?: boolean }} Task
  * @typedef {{ tasks: Task[], latest: Task[], problem?: string }} Times
  */
 
@@ -17,17 +17,17 @@ const MAX_TASKS = 100;
 const MAX_TASKS_WITH_STAGES = 5; // Lists have no stages, so each of these takes a request.
 
 /**
- * `name` can have a version, and `type` has none. A failure does not keep the rest of the circuit's page from working.
- * @type {(name: string, type: string, before?: Times) => Promise<Times>}
+ * `name` can have a version. A failure does not keep the rest of the circuit's page from working.
+ * @type {(name: string, before?: Times) => Promise<Times>}
  */
-export async function loadTimes(name, type, before = { tasks: [], latest: [] }) {
+export async function loadTimes(name, before = { tasks: [], latest: [] }) {
   try {
     /** @type {{ tasks: Task[] }} */
-    const page = await get(`/api/v1/proof?${queryText({ circuit_type: type, status: "completed", limit: MAX_TASKS })}`);
-    const tasks = page.tasks.filter(({ circuit }) => name === type || circuit === name);
-    const latest = tasks
-      .slice(0, MAX_TASKS_WITH_STAGES)
-      .map(({ task_id: id }) => before.latest.find((known) => known.task_id === id) ?? get(taskPath(id)));
+    const { tasks } = await get(`/api/v1/proof?${queryText({ circuit_type: name, status: "completed", limit: MAX_TASKS })}`);
+    const latest = tasks.slice(0, MAX_TASKS_WITH_STAGES).map(async ({ task_id: id, key_revoked, key_insecure }) => {
+      const task = before.latest.find((known) => known.task_id === id) ?? (await get(taskPath(id)));
+      return { ...task, key_revoked, key_insecure }; // Only these can have changed.
+    });
     return { tasks, latest: await Promise.all(latest) };
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
@@ -65,7 +65,7 @@ const summaryRows = (tasks) =>
         .filter((task) => task.assigned_at) // The end of the others is not exact.
         .map((task) => Math.max(Date.parse(task.completed_at) - Date.parse(task.created_at), 0));
       return row(`times-${circuit}`, columns, [
-        circuit,
+        [circuit, " ", keyBadges(own[0])],
         count(own.length),
         ...medianAndSlowest(own.flatMap((task) => task.prove_ms ?? [])),
         ...medianAndSlowest(whole),
@@ -78,6 +78,7 @@ function latestView(task, fullMs) {
   return h("li", { "data-key": task.task_id }, [
     h("div", { class: "row" }, [
       taskLink(task),
+      keyBadges(task),
       stages && badge(isPrepared ? "prepared" : "unprepared", isPrepared ? "prepared key" : "key not prepared"),
       hasReferences && badge("prepared", "references"),
       h("span", { class: "quiet" }, stages ? `${duration(totalOf(stages))} in all · ${longestStage(stages)}` : whyNoStages(task)),
@@ -86,8 +87,8 @@ function latestView(task, fullMs) {
   ]);
 }
 
-/** @type {(type: string, times: Times) => HTMLElement} */
-export function timesView(type, { tasks, latest, problem }) {
+/** @type {(name: string, times: Times) => HTMLElement} */
+export function timesView(name, { tasks, latest, problem }) {
   const fullMs = Math.max(...latest.map(({ stages }) => (stages ? totalOf(stages) : 0)));
   return card(["Proving times ", h("small", {}, "of recent tasks")], { id: "times" }, [
     problem && h("p", { class: "problem", id: "times-problem" }, `The times cannot be read: ${problem}`),
@@ -101,6 +102,6 @@ export function timesView(type, { tasks, latest, problem }) {
       ),
     ],
     tasks.length === 0 && !problem && empty("No recent task has completed."),
-    h("p", { id: "all-tasks" }, h("a", { href: link("tasks", "", { circuit: type }) }, `All tasks of ${type}`)),
+    h("p", { id: "all-tasks" }, h("a", { href: link("tasks", "", { circuit: name }) }, `All tasks of ${name}`)),
   ]);
 }

@@ -2,28 +2,28 @@
 import { get } from "./api.js";
 import { h } from "./dom.js";
 import { count, proofSystem } from "./format.js";
-import { badge, copyable, empty, head, pages } from "./parts.js";
+import { copyable, empty, head, pages, versionBadges } from "./parts.js";
 import { link } from "./route.js";
 
 const addCommand = "zkp circuit add vote --wasm vote.wasm --zkey vote.zkey --inputs example.json";
 
-const tile = (name, content) =>
+const tile = (name, content, target = name) =>
   h(
     "li",
     { class: "card tile", "data-key": name },
-    h("h3", {}, h("a", { href: link("circuits", name) }, name)),
+    h("h3", {}, h("a", { href: link("circuits", target) }, name)),
     content,
   );
 
-const registeredTile = ({ circuit_type: name, circuit, status, setup, proof_system: system, curve, constraint_count: constraints }) =>
+const registeredTile = ({ circuit_type: name, circuit, current, status, setup, proof_system: system, curve, constraint_count: constraints }) =>
   tile(name, [
-    h("p", { class: "row" }, badge(status), setup && badge(setup, `${setup} key`)),
+    h("p", { class: "row" }, versionBadges({ status, setup })),
     h(
       "p",
       { class: "quiet" },
       [circuit, proofSystem(system, curve), constraints && `${count(constraints)} constraints`].filter(Boolean).join(" · "),
     ),
-  ]);
+  ], current ? name : circuit);
 
 const builtInTile = ({ circuit_type: name, statement }) => tile(name, h("p", {}, `The prover ${statement}.`));
 
@@ -38,7 +38,7 @@ export const circuitsPage = {
     return [
       head("Circuits"),
       h("section", { id: "registered", "aria-labelledby": "registered-title" }, [
-        h("h2", { id: "registered-title" }, "Your circuits"),
+        h("h2", { id: "registered-title", tabindex: "-1" }, "Your circuits"),
         registered.length
           ? [
               h("ul", { class: "tiles" }, registered.map(registeredTile)),

@@ -1,8 +1,9 @@
 // What surrounds every page: the navigation, the state of the network, and who is logged in.
 import { h } from "./dom.js";
-import { moreAbout, smallButton } from "./parts.js";
+import { clockTime } from "./format.js";
+import { moreAbout, smallButton, withCode } from "./parts.js";
 import { link } from "./route.js";
-import { logOut as endSession, may } from "./session.js";
+import { may } from "./session.js";
 
 const pages = [
   { name: "Overview", page: "" },
@@ -33,17 +34,13 @@ export function accountView({ route, session, health, logOut }) {
     .map(({ name, page }) =>
       h("li", {}, h("a", { href: link(page), "aria-current": page === route.page && "page" }, name)),
     );
-  const end = async () => {
-    await endSession();
-    logOut();
-  };
   return [
     brand,
     h("nav", { "aria-label": "Pages" }, h("ul", {}, items, h("li", {}, h("a", { href: "/docs/" }, "Docs")))),
     h("div", { class: "account" }, [
-      healthLink(health),
+      health.problems && healthLink(health),
       h("span", { class: "quiet who" }, `${session.project} · ${session.role}`),
-      session.session && smallButton("Log out", { id: "logout", onclick: end }),
+      session.session && smallButton("Log out", { id: "logout", onclick: logOut }),
     ]),
   ];
 }
@@ -51,7 +48,7 @@ export function accountView({ route, session, health, logOut }) {
 const problemView = ({ code, severity, message, advice }) =>
   h("li", { class: severity === "error" ? "bad" : "busy", "data-key": message }, [
     h("strong", {}, h("span", { class: "hidden" }, severity === "error" ? "Error: " : "Warning: "), message),
-    h("p", {}, advice, " ", code && moreAbout(code)),
+    h("p", {}, withCode(advice), " ", code && moreAbout(code)),
   ]);
 
 // The problems that belong to the subject of a page.
@@ -61,10 +58,10 @@ export const problemList = (label, problems) =>
 
 // The overview shows all problems, the other pages only errors and an open gateway. `since`: the time of the data that the
 // page shows, if it could not be refreshed.
-export function problemsView({ problems }, route, since) {
+export function problemsView({ problems = [] }, route, since) {
   const isUrgent = ({ severity, code }) => severity === "error" || code === "gateway_open";
   const shown = problems.filter((problem) => route.page === "" || isUrgent(problem));
-  const age = since && h("li", { class: "plain", "data-key": "age" }, `This page shows the state of ${since}.`);
+  const age = since && h("li", { class: "plain", "data-key": "age" }, `This page shows the state of ${clockTime(since)}.`);
   return (
     (shown.length > 0 || age) && h("ul", { class: "problems", "aria-label": "Problems" }, shown.map(problemView), age)
   );

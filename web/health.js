@@ -1,6 +1,6 @@
 // What is wrong with the network, as a list of problems: { code, severity, message, advice }. The documentation has a
 // section for each code.
-import { get } from "./api.js";
+import { get, Problem } from "./api.js";
 import { may } from "./session.js";
 
 const unreachable = {
@@ -10,19 +10,23 @@ const unreachable = {
     "This page tries again every few seconds. Check your connection, and that the gateway runs. Accepted tasks continue.",
 };
 
-const unavailable = (reason, details) => ({
-  code: reason === "database_failed" && "the-database-is-down",
+const silent = {
   severity: "error",
-  message: "The network cannot take or show tasks now.",
-  advice: `Reason: ${details}. Accepted tasks are safe, and continue as soon as this is repaired.`,
-});
+  message: "The gateway runs, but does not answer this page in time.",
+  advice: "Usually it waits for its database. Its log says more. Accepted tasks are safe.",
+};
 
-// Why nothing can be shown at present. Throws other errors on.
-export function problemOf(error) {
-  if (error.status === 0) return unreachable;
-  // By text: this only keeps a full stop from standing twice.
-  if (error.status === 503) return unavailable(error.reason, error.message.replace(/\.$/, ""));
-  throw error;
+// Says why the state of the network cannot be read.
+export async function problemOf({ status, reason, message }) {
+  if (status === 0) return get("/health").then(() => silent, () => unreachable);
+  const isDatabase = reason === "database_failed";
+  return {
+    code: isDatabase && "the-database-is-down",
+    severity: "error",
+    message: isDatabase ? "The network cannot take or show tasks now." : "The network does not work now.",
+    // By text: this only keeps a full stop from standing twice.
+    advice: `Reason: ${message.replace(/\.$/, "")}. Accepted tasks are safe, and continue as soon as this is repaired.`,
+  };
 }
 
 // Administrators also get the cluster, for the overview. Others only learn whether the network works.
@@ -30,11 +34,12 @@ export async function readHealth(session) {
   try {
     if (may(session, "admin")) {
       const cluster = await get("/api/v1/cluster");
-      return { cluster, problems: cluster.problems ?? [] };
+      return { cluster, clusterAt: new Date(), problems: cluster.problems ?? [] };
     }
     await get("/ready");
     return { problems: [] };
   } catch (error) {
-    return { problems: [problemOf(error)] };
+    if (!(error instanceof Problem)) throw error;
+    return { isUnreadable: true, problems: [await problemOf(error)] };
   }
 }

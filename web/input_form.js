@@ -25,7 +25,7 @@ function sortErrors(problem, fields) {
   return { byField, rest: problem && { message: hasMarks ? "Correct the marked inputs." : problem.message, errors } };
 }
 
-function fieldView(field, errors) {
+function fieldView(field, errors, firstText = "") {
   const id = idOf(field.name);
   const settings = {
     id,
@@ -45,8 +45,8 @@ function fieldView(field, errors) {
       field.isPrivate && h("small", {}, "private"),
       field.isOptional && h("small", {}, "optional"),
     ),
-    isLong ? h("textarea", { ...settings, rows: field.kind === "json" ? 8 : 3 }) : h("input", settings),
-    h("p", { id: `${id}-help`, class: "quiet" }, field.help, field.kind === "texts" && ". One per line"),
+    isLong ? h("textarea", { ...settings, rows: field.kind === "json" ? 8 : 3 }, firstText) : h("input", { ...settings, value: firstText }),
+    h("p", { id: `${id}-help`, class: "quiet" }, field.help, field.kind === "list" && ". One per line"),
     h("div", { id: `${id}-error`, class: "problem" }, lineViews(errors)),
   ]);
 }
@@ -54,25 +54,43 @@ function fieldView(field, errors) {
 // Not form.elements[name], because a signal can be called `length` or `item`.
 const controlOf = ({ name }) => document.getElementById(idOf(name));
 
+function valuesIn(fields) {
+  const errors = [];
+  const entries = fields.map((field) => {
+    try {
+      return [field.name, valueOf(field, controlOf(field).value)];
+    } catch (error) {
+      errors.push({ pointer: `/inputs/${field.name}`, detail: error.message });
+      return [];
+    }
+  });
+  if (errors.length > 0) throw new Problem(422, "", { errors });
+  return Object.fromEntries(entries);
+}
+
+// Back returns to the form as it was left, so that a task that has failed can be corrected.
+function keep(fields, kept) {
+  kept.form = { fields, texts: new Map(fields.map((field) => [field.name, controlOf(field).value])) };
+}
+
 // JSON goes to the gateway as it was written, with all its digits and repeated names. A text that is not JSON goes
 // alone, so that the gateway's answer has the right line and column.
 function requestOf(circuit, fields) {
-  const valueIn = (field) => [field.name, valueOf(field.kind, controlOf(field).value)];
-  const inputs =
-    fields[0]?.kind === "json" ? controlOf(fields[0]).value : JSON.stringify(Object.fromEntries(fields.map(valueIn)));
+  const inputs = fields[0]?.kind === "json" ? controlOf(fields[0]).value : JSON.stringify(valuesIn(fields));
   const reduction = document.querySelector("#reduce:checked") ? '"reduce_inputs": true, ' : "";
   return isJson(inputs) ? `{"circuit_type": ${JSON.stringify(circuit)}, ${reduction}"inputs": ${inputs}}` : inputs;
 }
 
 // Shows an input.json in the circuit's fields if it fits them, and otherwise as it is.
-function fill(json, { circuit, state, redraw }) {
+function fill(json, { circuit, state, kept, redraw }) {
   const values = valuesForFields(json, fieldsOf(circuit));
   state.fields = values ? fieldsOf(circuit) : [allInputsField()];
   state.problem = null;
   redraw();
   for (const field of state.fields) {
-    controlOf(field).value = !values ? json : Object.hasOwn(values, field.name) ? textOf(values[field.name]) : "";
+    controlOf(field).value = !values ? json : Object.hasOwn(values, field.name) ? textOf(field, values[field.name]) : "";
   }
+  keep(state.fields, kept);
 }
 
 async function submit(form, { name, fields, state, redraw }) {
@@ -83,15 +101,16 @@ async function submit(form, { name, fields, state, redraw }) {
   try {
     const task = await call("POST", "/api/v1/proof", { json: requestOf(name, fields) });
     keepWarnings(task);
-    location.hash = link("tasks", task.task_id);
+    // The form stays until the task's page has loaded, and must not submit again.
+    if (form.isConnected) location.hash = link("tasks", task.task_id);
+    return;
   } catch (problem) {
     if (!(problem instanceof Problem)) throw problem;
     state.problem = problem;
     state.hadWrongInput ||= problem.reason === "wrong_input";
-  } finally {
-    state.isSending = false;
-    redraw();
   }
+  state.isSending = false;
+  redraw();
   form.querySelector("[aria-invalid]")?.focus();
 }
 
@@ -106,15 +125,17 @@ async function fillFromFile({ currentTarget: input }, context) {
 }
 
 export function inputForm(context) {
-  const { name, circuit, state, redraw } = context;
-  const { problem, isSending, fields = fieldsOf(circuit) } = state;
+  const { name, circuit, state, kept, redraw } = context;
+  state.first ??= kept.form ?? {};
+  const { problem, isSending, first, fields = first.fields ?? fieldsOf(circuit) } = state;
   const { byField, rest } = sortErrors(problem, fields);
   const example = examples[circuit.circuit_type];
   const send = (event) => {
     event.preventDefault();
+    keep(fields, kept);
     submit(event.currentTarget, { name, fields, state, redraw });
   };
-  return h("form", { id: "inputs", onsubmit: send }, [
+  return h("form", { id: "inputs", onsubmit: send, oninput: () => keep(fields, kept) }, [
     h("div", { class: "row" }, [
       example && smallButton("Fill in an example", { id: "example", onclick: () => fill(JSON.stringify(example), context) }),
       h(
@@ -128,7 +149,8 @@ export function inputForm(context) {
         }),
       ),
     ]),
-    fields.map((field) => fieldView(field, byField.get(field.name))),
+    fields.map((field) => fieldView(field, byField.get(field.name), first.texts?.get(field.name))),
+    circuit.inputs && h("p", { class: "quiet", id: "texts" }, 'A text in "quotation marks" is hashed into a number.'),
     h(
       "p",
       { class: "quiet", id: "privacy" },

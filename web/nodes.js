@@ -28,7 +28,7 @@ const workerView = (worker) =>
       [worker.kernels, worker.memory_bytes && size(worker.memory_bytes)].filter(Boolean).join(" · "),
     ),
     h("p", { class: "quiet" }, worker.proof_systems.map((name) => proofSystem(name)).join(", ")),
-    h("p", { class: "quiet" }, `version ${worker.version}`),
+    worker.version && h("p", { class: "quiet" }, `version ${worker.version}`),
     worker.reason && h("p", { class: "problem" }, worker.reason),
   ]);
 

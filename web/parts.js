@@ -1,4 +1,5 @@
 // Parts that several pages use.
+import { getText } from "./api.js";
 import { h } from "./dom.js";
 import { link } from "./route.js";
 
@@ -10,15 +11,25 @@ const tones = {
 };
 export const toneOf = (state) => Object.keys(tones).find((tone) => tones[tone].includes(state)) ?? "plain";
 
-export const badge = (state, text = words[state] ?? state) => h("span", { class: `badge ${toneOf(state)}` }, text);
+export const wordFor = (state) => words[state] ?? state;
 
-// The state of a task, and whether its key takes the worth from its proof.
+export const badge = (state, text = wordFor(state)) => h("span", { class: `badge ${toneOf(state)}` }, text);
+
+// Shows whether the key of a task or a row of usage takes the worth from its proofs.
+export const keyBadges = ({ key_revoked: isRevoked = false, key_insecure: isInsecure = false }) => [
+  isRevoked && badge("revoked", "key revoked"),
+  isInsecure && badge("insecure", "key insecure"),
+];
+
+// A state is not green beside a key whose proofs are worthless.
+const stateBadge = (state, isWorthless) => (isWorthless && toneOf(state) === "good" ? badge("plain", state) : badge(state));
+
 export const taskBadges = (task) =>
-  h("span", { class: "badges" }, [
-    badge(task.status),
-    task.key_revoked && badge("revoked", "key revoked"),
-    task.key_insecure && badge("insecure", "key insecure"),
-  ]);
+  h("span", { class: "badges" }, stateBadge(task.status, task.key_revoked || task.key_insecure), keyBadges(task));
+
+// The state of a circuit's version, and the label of its key.
+export const versionBadges = ({ status, setup }) =>
+  h("span", { class: "badges" }, stateBadge(status, setup === "insecure"), setup && badge(setup, `${setup} key`));
 
 // The title of a page, which gets the focus when the page opens, and what belongs next to it.
 export const head = (title, ...beside) =>
@@ -26,27 +37,44 @@ export const head = (title, ...beside) =>
 
 export const card = (title, settings, ...content) =>
   h("section", { class: "card", ...settings, "aria-labelledby": `${settings.id}-title` }, [
-    h("h2", { id: `${settings.id}-title` }, title),
+    h("h2", { id: `${settings.id}-title`, tabindex: "-1" }, title),
     ...content,
   ]);
+
+// The API's advice has its commands in backticks.
+export const withCode = (text) => text.split(/`([^`]+)`/).map((part, i) => (i % 2 ? h("code", {}, part) : part));
 
 // The documentation explains each code of a problem or a failure.
 export const moreAbout = (code) =>
   h(
     "a",
-    { href: `/docs/troubleshooting.html#${encodeURIComponent(code)}`, "aria-label": `More about this: ${code}` },
+    { class: "name", href: `/docs/troubleshooting.html#${encodeURIComponent(code)}`, "aria-label": `More about this: ${code}` },
     "More about this",
   );
 
-// Links that download a verification key, and its contract unless `verifier` is false.
-export const keyLinks = (key, verifier) => [
-  h("a", { href: key, download: "verification_key.json" }, "Verification key"),
-  verifier && h("a", { href: verifier, download: "verifier.sol" }, "Solidity verifier"),
+// Saves the text that `read` returns or promises as a file.
+export function downloadButton(file, read) {
+  const onclick = async () => {
+    try {
+      const href = URL.createObjectURL(new Blob([await read()], { type: "application/octet-stream" }));
+      h("a", { href, download: file }).click();
+      setTimeout(() => URL.revokeObjectURL(href), 60_000);
+    } catch (problem) {
+      say(problem.message);
+    }
+  };
+  return smallButton(file, { class: "small download", "data-key": file, "aria-label": `Download ${file}`, onclick });
+}
+
+// Downloads a verification key, and its contract unless `verifier` is false.
+export const keyDownloads = (key, verifier) => [
+  downloadButton("verification_key.json", () => getText(key)),
+  verifier && downloadButton("verifier.sol", () => getText(verifier)),
 ];
 
 // Links to the first and the next page of a list. `after` in the address is the cursor, and `next` that of the next page.
 export const pages = (label, { page, query }, next, [first, more] = ["Newest", "Older"]) =>
-  h("nav", { class: "row", "aria-label": label }, [
+  h("nav", { class: "row pages", "aria-label": label }, [
     query.after && h("a", { class: "button", id: "first-page", href: link(page, "", { ...query, after: "" }) }, first),
     next && h("a", { class: "button", id: "next-page", href: link(page, "", { ...query, after: next }) }, more),
   ]);
@@ -97,10 +125,11 @@ export const row = (key, columns, cells) =>
 
 // Says something to screen readers, and shows it for a moment.
 export function say(text) {
+  document.querySelector(".toast")?.remove();
   const message = h("p", { role: "status", class: "toast" });
   document.body.append(message);
   requestAnimationFrame(() => message.append(text));
-  setTimeout(() => message.remove(), 4000);
+  setTimeout(() => message.remove(), 4000 + 50 * text.length);
 }
 
 // Says `success` when the request has succeeded, and otherwise what is wrong.
@@ -126,6 +155,10 @@ export function copyable(label, text, className = "") {
   return h("div", { class: `copyable ${className}` }, box, button);
 }
 
+export function closeDialogs() {
+  for (const dialog of document.querySelectorAll("dialog")) dialog.close("");
+}
+
 // Returns a handler for a change that cannot be undone. It asks first, and calls `change` if the user agrees.
 export const askingFirst = (title, text, action, change) => () => {
   const onclose = () => {
@@ -137,7 +170,7 @@ export const askingFirst = (title, text, action, change) => () => {
     h("p", {}, text),
     h("div", { class: "row" }, [
       h("button", { type: "button", class: "primary", onclick: () => dialog.close("yes") }, action),
-      h("button", { type: "button", autofocus: true, onclick: () => dialog.close("") }, "Cancel"),
+      h("button", { type: "button", autofocus: true, onclick: () => dialog.close("") }, "No, go back"),
     ]),
   ]);
   document.body.append(dialog);

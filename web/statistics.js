@@ -91,7 +91,10 @@ export function figures({ completed, failed, pending, latency_ms: latency }, clu
   const median = latest(latency.p50);
   return h("dl", { class: "figures", id: "figures" }, [
     figure("waiting", "Waiting", count(pending.at(-1) ?? 0), "tasks in the queue"),
-    cluster && figure("proving", "Proving", `${cluster.capacity.used} of ${cluster.capacity.total}`, "slots in use"),
+    cluster &&
+      (cluster.leader_id
+        ? figure("proving", "Proving", `${cluster.capacity.used} of ${cluster.capacity.total}`, "slots in use")
+        : figure("proving", "Proving", "–", "unknown without a leader")),
     figure("completed", "Completed", count(total(completed)), "tasks in this time"),
     figure(
       "failed",

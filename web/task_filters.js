@@ -1,7 +1,7 @@
 // The form that filters the list of tasks. It keeps its values in the address: times in UTC, so that a link means the
 // same in each time zone.
 import { h } from "./dom.js";
-import { labelled } from "./parts.js";
+import { labelled, wordFor } from "./parts.js";
 import { link } from "./route.js";
 
 /** @typedef {Record<string, string> & { label: string[] }} Query */
@@ -36,7 +36,19 @@ function chosenTime(id, query) {
 }
 
 /**
- * The id of a task leads to its page. Any other text is the name of a circuit.
+ * Reads what a row of the list shows: a circuit, the end of an id after an ellipsis, or both. All twelve digits need no ellipsis.
+ * @type {(text: string) => { circuit: string, id_suffix?: string }}
+ */
+function filtersOf(text) {
+  const match = /(?:…|\.{3})([0-9a-f]{1,12})$|(?:^|\s)([0-9a-f]{12})$/i.exec(text);
+  return { circuit: text.slice(0, match?.index).trim(), id_suffix: (match?.[1] ?? match?.[2])?.toLowerCase() };
+}
+
+/** @type {(query: Query) => string} */
+const searchText = (query) => [query.circuit ?? query.circuit_type, query.id_suffix && `…${query.id_suffix}`].filter(Boolean).join(" ");
+
+/**
+ * The whole id of a task leads to its page.
  * @type {(event: Event, query: Query) => void}
  */
 function search(event, query) {
@@ -46,7 +58,7 @@ function search(event, query) {
   location.hash = isTaskId(text)
     ? link("tasks", text.toLowerCase())
     : link("tasks", "", {
-        circuit: text,
+        ...filtersOf(text),
         status,
         label: [...new Set([...query.label, label])],
         worker_id: worker,
@@ -94,12 +106,12 @@ export function taskFilters(query, known) {
   const onsubmit = (/** @type {Event} */ event) => search(event, query);
   const labelSettings = { list: "known-labels", placeholder: "key=value", pattern: "[^=]+=.*", title: "key=value" };
   return h("form", { class: "filters", id: "filters", role: "search", onsubmit }, [
-    field("text", "Task ID or circuit", { type: "search", value: query.circuit ?? query.circuit_type ?? "" }),
+    field("text", "Task ID or circuit", { type: "search", value: searchText(query) }),
     h("div", {}, [
       h("label", { for: "status" }, "State"),
       h("select", { id: "status", onchange: () => control("status").form?.requestSubmit() }, [
         h("option", { value: "" }, "all"),
-        states.map((name) => h("option", { value: name, selected: name === query.status }, name)),
+        states.map((name) => h("option", { value: name, selected: name === query.status }, wordFor(name))),
       ]),
     ]),
     field("worker", "Worker", { list: "known-workers", value: query.worker_id ?? "" }),

@@ -1,9 +1,10 @@
 // One task: where it is now, how it got there, and its proof or the reason for its failure.
 import { call, circuitPath, get, taskPath } from "./api.js";
 import { h } from "./dom.js";
-import { duration, isForgeable, time } from "./format.js";
+import { duration, time } from "./format.js";
+import { keyAlarm, setupView } from "./key_trust.js";
 import { labelsView } from "./labels.js";
-import { askingFirst, badge, card, copyable, facts, head, moreAbout, say, taskBadges } from "./parts.js";
+import { askingFirst, badge, card, copyable, facts, head, moreAbout, say, taskBadges, withCode, wordFor } from "./parts.js";
 import { proofView } from "./proof.js";
 import { link } from "./route.js";
 import { may } from "./session.js";
@@ -18,7 +19,7 @@ const failureView = ({ code, message, advice }) =>
   h("section", { class: "callout bad", id: "failure", "aria-labelledby": "failure-title" }, [
     h("h2", { id: "failure-title" }, "Why it failed"),
     h("p", {}, `${message} `, h("code", {}, code)),
-    advice && h("p", {}, h("strong", {}, "What to do: "), `${advice} `, moreAbout(code)),
+    advice && h("p", {}, h("strong", {}, "What to do: "), withCode(advice), " ", moreAbout(code)),
   ]);
 
 function progressView({ status, progress }) {
@@ -28,7 +29,7 @@ function progressView({ status, progress }) {
       ? `Proving: ${percent} %`
       : status === "assigned"
         ? "A worker prepares the proof"
-        : "Waiting for a free worker";
+        : "Waiting for a worker";
   return h("div", { class: "card progress", id: "progress" }, [
     h("label", { for: "bar" }, text),
     h("progress", { id: "bar", max: 1, value: progress }),
@@ -44,21 +45,27 @@ function cancelButton(task, refresh) {
   return h("button", { type: "button", id: "cancel", onclick: cancel }, "Cancel the task");
 }
 
+// Returns the name of the circuit's page, and the label and state of its key. Returns null if it has been deleted.
+async function circuitOf({ circuit }) {
+  // A built-in circuit has its sizes after a slash, one page for all of them, and keys that the network has made.
+  if (!circuit.includes("@")) return { name: circuit.split("/")[0], setup: "development" };
+  try {
+    const { setup, status } = await get(circuitPath(circuit));
+    return { name: circuit, setup, status };
+  } catch (problem) {
+    if (problem.status === 404) return null;
+    throw problem;
+  }
+}
+
 export const taskPage = {
   title: ({ name }) => `Task …${name.slice(-12)}`,
 
-  // Once a task has ended, only the standing of its key can change.
+  // The key of a task can be revoked, or lose its label, at any time.
   async load({ name }, session, before) {
     const task = await get(taskPath(name));
-    const isSame = before && TERMINAL.includes(before.task.status) && before.task.key_revoked === task.key_revoked;
-    if (isSame) return { ...before, task };
-    const calldata = task.result?.proof && (await get(`${taskPath(name)}/calldata`));
-    // The sizes of a built-in circuit follow a slash. All sizes have one page.
-    const circuit = task.circuit.split("/")[0];
-    const found = TERMINAL.includes(task.status) && (await get(circuitPath(circuit)).catch((problem) => problem.status));
-    // A deleted version does not tell its label, and all built-in circuits have development keys.
-    const hasContract = Boolean(found?.setup) && !isForgeable(found.setup) && !task.key_revoked;
-    return { task, calldata, hasContract, circuit: found === 404 ? null : circuit };
+    const calldata = before?.calldata || (task.result?.proof && (await get(`${taskPath(name)}/calldata`)));
+    return { task, calldata, circuit: before?.circuit === null ? null : await circuitOf(task) };
   },
 
   // The server tells each change of the state and of the progress.
@@ -72,18 +79,26 @@ export const taskPage = {
     return () => events.close();
   },
 
-  view({ session, data: { task, calldata, hasContract, circuit }, state, redraw, refresh }) {
+  view({ session, data: { task, calldata, circuit }, state, redraw, refresh }) {
+    // Only a task with a proof has the flags of its key, and keeps them after the deletion of its circuit.
+    const key = {
+      circuit: task.circuit,
+      status: task.key_revoked ? "revoked" : circuit?.status,
+      setup: task.key_insecure ? "insecure" : circuit?.setup,
+    };
+    const alarm = keyAlarm(key);
     const hasEnded = TERMINAL.includes(task.status);
     return [
       head(
         `Proof of ${task.circuit}`,
-        taskBadges(task),
+        taskBadges({ status: task.status, key_revoked: key.status === "revoked", key_insecure: key.setup === "insecure" }),
         !hasEnded && may(session, "submit") && cancelButton(task, refresh),
       ),
-      h("p", { class: "hidden", role: "status", id: "announcement" }, `The task is ${task.status}`),
+      h("p", { class: "hidden", role: "status", id: "announcement" }, `The task is ${wordFor(task.status)}`),
+      alarm,
       !hasEnded && progressView(task),
       task.waiting && h("p", { id: "waiting" }, `Not started yet: ${task.waiting.message}.`),
-      warningsView(task),
+      warningsView(task, Boolean(alarm)),
       task.error && failureView(task.error),
       h("div", { class: "columns", id: "about" }, [
         card(
@@ -94,9 +109,10 @@ export const taskPage = {
             [
               "Circuit",
               circuit
-                ? h("a", { href: link("circuits", circuit) }, task.circuit)
+                ? h("a", { href: link("circuits", circuit.name) }, task.circuit)
                 : h("span", {}, task.circuit, " ", badge("deleted")),
             ],
+            ["Key", key.status === "revoked" ? badge("revoked") : setupView(key.setup)],
             ["Labels", labelsView(task.labels)],
             ["Submitted", time(task.created_at)],
             ["Worker", task.worker_id && workerLink(task.worker_id)],
@@ -109,7 +125,7 @@ export const taskPage = {
         card("Timeline", { id: "timeline" }, timeline(task)),
       ]),
       task.result && stagesView(task),
-      task.result && proofView({ task, calldata, hasContract, state, redraw }),
+      task.result && proofView({ task, calldata, key, state, redraw }),
     ];
   },
 };

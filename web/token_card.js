@@ -8,22 +8,24 @@ import { problemView } from "./problem_view.js";
 const field = (name, label, placeholder) => labelled(label, h("input", { id: name, name, placeholder, required: true }));
 
 /**
- * @param {{ state: { token?: string, tokenProblem?: import("./api.js").Problem }, refresh: () => void }} page
+ * @param {{ state: { token?: string, tokenProblem?: import("./api.js").Problem }, redraw: () => void }} page
  * @returns {HTMLElement}
  */
-export function tokenCard({ state, refresh }) {
+export function tokenCard({ state, redraw }) {
   /** @param {SubmitEvent} event */
   const create = async (event) => {
     event.preventDefault();
-    const { origin, circuits } = /** @type {HTMLFormElement} */ (event.currentTarget);
+    const form = /** @type {HTMLFormElement} */ (event.currentTarget);
+    const { origin, circuits } = form;
     const body = { origin: origin.value.trim().replace(/\/$/, ""), circuits: circuits.value.match(/[^\s,]+/g), duration_s: 3600 };
     state.token = state.tokenProblem = undefined;
     try {
       state.token = (await call("POST", "/api/v1/tokens", { json: JSON.stringify(body) })).token;
+      form.reset();
     } catch (problem) {
       state.tokenProblem = /** @type {import("./api.js").Problem} */ (problem);
     }
-    refresh();
+    redraw();
   };
   return card("Token for a website", { id: "tokens" }, [
     h("p", { class: "quiet" }, "Lets pages of a website in ", h("code", {}, "--cors-origin"), " prove for one hour."),

@@ -6,6 +6,7 @@ navigation:
     keys: docs/guides/keys.md
     ceremony: docs/guides/ceremony.md
     verifiers: docs/guides/verifiers.md
+    dashboard: docs/guides/dashboard.md
   Your application:
     from-snarkjs: docs/guides/from-snarkjs.md
     from-rapidsnark: docs/guides/from-rapidsnark.md

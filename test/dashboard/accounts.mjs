@@ -36,7 +36,7 @@ export async function testAccounts(inPage) {
     await page.goto(`${url}/#/circuits/product`);
     await (await page.waitForSelector('[aria-label="Delete: product@2"]')).click();
     await page.waitForSelector("dialog[open]");
-    await page.keyboard.press("Enter"); // Cancel has the focus
+    await page.keyboard.press("Enter"); // The refusal has the focus.
     await page.waitForSelector("dialog", { hidden: true });
     assert.equal(await status("circuits/product@2"), 200);
 

@@ -1,6 +1,6 @@
 // Drives the dashboard in Debian's Chromium.
 import { strict as assert } from "node:assert";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import puppeteer from "puppeteer-core";
 
@@ -56,7 +56,32 @@ export async function logIn(page, key) {
   await shows(page, "h1", "Overview");
 }
 
-// On the desktop and on a phone: axe-core finds nothing, and the page does not scroll to the side.
+export async function logInAgain(page, url, key) {
+  await page.browser().deleteCookie(...(await page.browser().cookies()));
+  await page.goto(url);
+  await logIn(page, key);
+}
+
+// Replaces the text of a field, as pasting does.
+export async function paste(page, selector, text) {
+  await page.$eval(selector, (field) => field.select());
+  await page.focus(selector);
+  await page.keyboard.sendCharacter(text);
+}
+
+export const valueOf = (page, selector) => page.$eval(selector, (field) => field.value);
+
+let pictures = 0;
+
+async function savePicture(page, { width }) {
+  const folder = process.env.ZKP_PICTURES;
+  if (!folder) return;
+  mkdirSync(folder, { recursive: true });
+  const name = (await page.title()).replace(/\W+/g, "-").slice(0, 30);
+  await page.screenshot({ path: `${folder}/${String(++pictures).padStart(3, "0")}-${name}-${width}.png`, fullPage: true });
+}
+
+// On the desktop and on a phone: axe-core finds nothing, the page does not scroll to the side, and buttons hold their text.
 export async function inspect(page) {
   for (const screen of [phone, desktop]) {
     await look(page, screen);
@@ -64,11 +89,14 @@ export async function inspect(page) {
     const found = await page.evaluate(async () => {
       const { violations } = await globalThis.axe.run(document);
       const { scrollWidth } = document.documentElement;
+      const tooSmall = [...document.querySelectorAll("button")].filter((button) => button.scrollWidth > button.clientWidth);
       return [
+        ...tooSmall.map((button) => `the text overflows: ${button.outerHTML}`),
         ...violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)),
         ...(scrollWidth > innerWidth ? [`the page is ${scrollWidth} pixels wide`] : []),
       ];
     });
+    await savePicture(page, screen);
     assert.deepEqual(found, [], `${page.url()} at ${screen.width} pixels, ${screen.scheme}`);
   }
 }

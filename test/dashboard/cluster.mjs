@@ -20,6 +20,9 @@ export async function createSession() {
   return { name, value, domain: new URL(url).hostname, path: "/", httpOnly: true, sameSite: "Strict" };
 }
 
+// Returns a new API key of this project. The options are those of `zkp keys create`.
+export const createKey = (project, ...options) => /zkp_\w+/.exec(cluster("zkp", "keys", "create", "--project", project, ...options))[0];
+
 export const submit = (circuit, inputs, labels) =>
   api("POST", "/api/v1/proof", { circuit_type: circuit, inputs, labels });
 

@@ -39,6 +39,7 @@ async function showProofSystems({ page, t }) {
     await page.goto(`${url}/#/${path}`);
     await shows(page, selector, "PLONK");
   }
+  await page.waitForSelector('#downloads [data-key="verifier.sol"]');
   await page.click("#verify");
   await shows(page, "#verdict.good", "Valid");
   await inspect(page);
@@ -51,7 +52,7 @@ async function showUnsafeKey({ page, t, allowErrors }) {
   await shows(page, "main", "anyone can forge proofs");
   await page.goto(`${url}/#/tasks/${id}`);
   await shows(page, "#proof-title", "Groth16");
-  assert.equal(await page.$('a[download="verifier.sol"]'), null);
+  assert.equal(await page.$('[data-key="verifier.sol"]'), null);
   await page.click("#verify");
   await shows(page, "#verdict.bad", "anyone can forge proofs");
 }

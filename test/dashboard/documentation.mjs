@@ -1,5 +1,6 @@
 // Reads the documentation that the gateway serves.
 import { strict as assert } from "node:assert";
+import { readFileSync } from "node:fs";
 import { inspect, shows } from "./browser.mjs";
 import { url } from "./cluster.mjs";
 
@@ -19,6 +20,21 @@ export async function testDocumentation(inPage) {
     await page.click("main li a");
     await shows(page, "h1", "Troubleshooting");
     assert.equal(new URL(page.url()).hash, "#worker_quarantined");
+  });
+  await inPage("its search takes a question", async ({ page }) => {
+    for (const question of ["How do I export a Solidity verifier", "export Solidity verifier?", "Exporting my funny Solidity verifiers"]) {
+      await page.goto(`${url}/docs/search.html`);
+      await page.type("#words", question);
+      assert.notEqual(await page.$('main li:nth-child(-n + 3) a[href^="verifiers.html"]'), null, question);
+    }
+  });
+  await inPage("each code of a failure or a problem has a section", async ({ page }) => {
+    const failures = readFileSync("src/cluster/task/task.cpp", "utf8").matchAll(/case FailureCode::(\w+):/g);
+    const problems = /- no_leader\n( +- \w+\n)+/.exec(readFileSync("api/openapi.yaml", "utf8"))[0].matchAll(/- (\w+)/g);
+    const codes = [...failures, ...problems].map(([, code]) => code);
+    assert.ok(codes.includes("declined"));
+    await page.goto(`${url}/docs/troubleshooting.html`);
+    assert.deepEqual(await page.evaluate((ids) => ids.filter((id) => !document.getElementById(id)), codes), []);
   });
   await inPage("its search finds words of the text, and shows where they stand", async ({ page }) => {
     await page.goto(`${url}/docs/search.html`);

@@ -32,6 +32,21 @@ export const testsIn = (browser, sessionCookie) => (name, body) =>
 // Starts a new `zkp dev`, which ends with the test. Returns its URL.
 export const startDevelopmentNetwork = (t, ...options) => startDevFor(t, mkdtempSync(file("development-")), options);
 
+// Lets the gateway handle the next POST to this path, but keeps its answer from the page.
+export async function loseNextAnswer(page, path) {
+  const devTools = await page.createCDPSession();
+  await devTools.send("Fetch.enable", { patterns: [{ urlPattern: `*${path}`, requestStage: "Response" }] });
+  let isLost = false;
+  devTools.on("Fetch.requestPaused", ({ requestId, request }) => {
+    const loses = !isLost && request.method === "POST";
+    isLost ||= loses;
+    const done = loses
+      ? devTools.send("Fetch.failRequest", { requestId, errorReason: "ConnectionReset" })
+      : devTools.send("Fetch.continueRequest", { requestId });
+    done.catch(() => {}); // The page may have been closed.
+  });
+}
+
 // Reaches a link or a button with the Tab key, and presses Enter.
 export async function activate(page, selector) {
   await tabTo(page, selector);

@@ -33,7 +33,7 @@ export async function testKeyboard(inPage) {
     await page.focus("#key");
     await page.keyboard.type("zkp_wrong");
     await page.keyboard.press("Enter");
-    await shows(page, "#login", "does not know the key");
+    await shows(page, "#login", "This is no API key");
     for (let i = 0; i < "zkp_wrong".length; i++) await page.keyboard.press("Backspace");
     await logIn(page, process.env.ZKP_API_KEY);
     await page.waitForSelector("time-chart canvas");

@@ -13,7 +13,11 @@ import { testDocumentation } from "./documentation.mjs";
 import { testFailures } from "./failures.mjs";
 import { testFilters } from "./filters.mjs";
 import { testsIn } from "./fixture.mjs";
+import { testForms } from "./forms.mjs";
 import { testKeyboard } from "./keyboard.mjs";
+import { testProofs } from "./proofs.mjs";
+import { testSessions } from "./sessions.mjs";
+import { testSickWorkers } from "./sick_workers.mjs";
 import { testSpellings } from "./spellings.mjs";
 import { testStages } from "./stages.mjs";
 import { testTasks } from "./tasks.mjs";
@@ -28,8 +32,12 @@ const groups = [
   testStages,
   testWorkers,
   testAccess,
+  testForms,
+  testProofs,
+  testSessions,
   testDocumentation,
   testFailures,
+  testSickWorkers,
   testDevelopmentNetwork,
   testAccounts,
 ];

@@ -5,7 +5,7 @@ import { R } from "../harness/files.mjs";
 import * as spelled from "../interop/spelled.mjs";
 import { saved, zkpOk } from "../interop/tools.mjs";
 import { inspect, shows } from "./browser.mjs";
-import { api, changeAnswers, url } from "./cluster.mjs";
+import { api, url } from "./cluster.mjs";
 
 async function submitFile(page, circuit, text) {
   await page.goto("about:blank");
@@ -50,17 +50,6 @@ export async function testSpellings(inPage) {
     await submitFile(page, "spelled", spelled.withK(`"${R}"`));
     await submitWithReduction(page);
     await shows(page, "#warnings", "reduced");
-    await inspect(page);
-  });
-  await inPage("a task with a revoked key says so on its page and in the list", async ({ page }) => {
-    const [{ task_id: id }] = (await api("GET", "/api/v1/proof?status=completed&limit=1")).tasks;
-    const revoked = (task) => ({ ...task, key_revoked: true, warnings: [{ pointer: "/circuit_type", detail: "do not rely on this" }] });
-    await changeAnswers(page, { [`/proof/${id}`]: revoked, "/proof": (list) => ({ ...list, tasks: list.tasks.map(revoked) }) });
-    await page.goto(`${url}/#/tasks`);
-    await shows(page, "table .badge.bad", "key revoked");
-    await page.goto(`${url}/#/tasks/${id}`);
-    await shows(page, "#warnings", "do not rely on this");
-    await shows(page, "#head", "key revoked");
     await inspect(page);
   });
   await inPage("ambiguous input files are refused with their cause", async ({ page, allowErrors }) => {

@@ -70,7 +70,7 @@ async function showCircuitTimes({ page }) {
   assert.deepEqual(await keysOf(page, "#latest-stages > li"), [ids[3]]);
   await activate(page, "#all-tasks a");
   await hasLoaded(page, "Tasks");
-  assert.deepEqual(await keysOf(page, "#tasks tbody tr"), ids);
+  assert.deepEqual(await keysOf(page, "#tasks tbody tr"), [ids[3]]);
   await open(page, `${url}/#/circuits/range_proof`, "range_proof");
   await shows(page, "#times", "No recent task");
 }

@@ -1,6 +1,6 @@
 // The list of tasks, and the page of one.
 import { strict as assert } from "node:assert";
-import { inspect, open, shows } from "./browser.mjs";
+import { inspect, keysOf, open, paste, shows, textsOf } from "./browser.mjs";
 import { submit, url } from "./cluster.mjs";
 
 const TASKS = 30; // more than a page has
@@ -25,6 +25,42 @@ export async function testTasks(inPage) {
     await page.type("#text", ids[0]);
     await page.keyboard.press("Enter");
     await shows(page, "#facts", ids[0]);
+  });
+  await inPage("the next page of a list begins at its top, and Back returns to the same place", async ({ page }) => {
+    for (let i = 0; i < 2 * TASKS; i++) await submit("test", { x: [i] });
+    await open(page, `${url}/#/tasks`, "Tasks");
+    await page.click("#next-page");
+    await page.waitForSelector("#first-page");
+    assert.ok(await (await page.$("#tasks tbody tr")).isIntersectingViewport());
+    const link = await page.$("#tasks tbody tr:last-child a");
+    await link.scrollIntoView();
+    const place = await page.evaluate(() => scrollY);
+    await link.click();
+    await page.waitForSelector("#facts");
+    await page.goBack();
+    await page.waitForSelector("#first-page");
+    assert.equal(await page.evaluate(() => scrollY), place);
+  });
+  await inPage("the search finds what a row shows", async ({ page }) => {
+    const { task_id: sized } = await submit("test", { x: [1, 2, 3] });
+    const { task_id: other } = await submit("test", { x: [1, 2] });
+    const { task_id: version } = await submit("vote@2", { weights: [1, 2, 3], choice: 1 });
+    for (const [text, id] of [
+      ["test/3", sized],
+      [`…${other.slice(-12)}`, other],
+      ["vote@2", version],
+      [sized.slice(-12).toUpperCase(), sized],
+      [`test/2 …${other.slice(-12)}`, other],
+    ]) {
+      await open(page, `${url}/#/tasks?circuit=none`, "Tasks");
+      await shows(page, "#tasks", "No task matches");
+      await paste(page, "#text", text);
+      await page.keyboard.press("Enter");
+      await page.waitForSelector("#tasks tbody tr");
+      assert.equal((await keysOf(page, "#tasks tbody tr"))[0], id, text);
+      assert.equal(new Set(await textsOf(page, "#tasks .task span")).size, 1, text);
+    }
+    assert.deepEqual(await textsOf(page, '#status [value="running"]'), ["proving"]);
   });
   await inPage("a failed task says why, and what to do", async ({ page }) => {
     const { task_id: id } = await submit("vote", { weights: [1, 2, 3], choice: 2 });

@@ -1,6 +1,6 @@
 // The list of workers, the page of one, and workers that are unwell.
 import { strict as assert } from "node:assert";
-import { hasLoaded, inspect, keysOf, logIn, open, shows, textsOf } from "./browser.mjs";
+import { hasLoaded, inspect, keysOf, logInAgain, open, shows, textsOf } from "./browser.mjs";
 import { api, changeAnswers, prove, url } from "./cluster.mjs";
 import { activate } from "./fixture.mjs";
 
@@ -89,9 +89,7 @@ async function showWorkerToReader({ page, allowErrors }) {
   allowErrors(/status of 401 .*session$/);
   const task = await prove("test", { x: [1] });
   const { key } = await api("POST", "/api/v1/api-keys", { role: "read", label: "reads workers" });
-  await page.browser().deleteCookie(...(await page.browser().cookies()));
-  await page.goto(url);
-  await logIn(page, key);
+  await logInAgain(page, url, key);
   assert.equal(await page.$('nav a[href="#/workers"]'), null);
   await open(page, `${url}/#/tasks/${task.task_id}`, `Proof of ${task.circuit}`);
   await shows(page, "#stages", "Only the submitter and admins");
