@@ -348,9 +348,9 @@ paths:
         ended) and `data` (the task with its result, without `history`). Tasks arrive at least once, in any order.
 
         Without a status 2xx within 15 s, a delivery is repeated after about 5 s, 30 s, 5 minutes, 30 minutes, 2, 5 and
-        10 hours, and then daily until its task is deleted. Each task has its own schedule, so one that is refused delays
-        no other. A receiver that seems to be down is also probed every 30 s, and gets all waiting tasks once it is back.
-        Retry-After is obeyed, redirects are not followed, and 410 disables the webhook.
+        10 hours, and then daily until its task is deleted. Each task has its own schedule, so one that is refused
+        delays no other. A receiver that seems to be down is also probed every 30 s, and gets all waiting tasks once it
+        is back. Retry-After is obeyed, redirects are not followed, and 410 disables the webhook.
 
         403: the operator has not allowed the URL (--webhook-destinations). 409: the project has 10 webhooks, or the
         Idempotency-Key was used for another webhook.
@@ -2388,7 +2388,7 @@ components:
                 enum: [error, warning]
               message: {type: string}
               advice: {type: string}
-              workers: {type: array, items: {type: string}, description: "The ids of the workers that it is about, if any"}
+              workers: {type: array, items: {type: string}, description: "The workers that it is about, if any"}
         coordinators:
           type: array
           items:

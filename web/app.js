@@ -23,6 +23,7 @@ import { tasksPage } from "./tasks_page.js";
 import { usagePage } from "./usage_page.js";
 import { beginVisit, forgetVisits } from "./visits.js";
 import { forgetWarnings } from "./warnings.js";
+import { webhooksPage } from "./webhooks_page.js";
 import { workerPage } from "./worker_page.js";
 import { workersPage } from "./workers_page.js";
 
@@ -40,6 +41,7 @@ function pageOf({ page, name }) {
   if (page === "tasks") return name ? taskPage : tasksPage;
   if (page === "circuits") return name ? circuitPage : circuitsPage;
   if (page === "workers") return name ? workerPage : workersPage;
+  if (page === "webhooks") return webhooksPage;
   if (page === "usage") return usagePage;
   return page === "access" ? accessPage : notFoundPage;
 }

@@ -10,6 +10,7 @@ const pages = [
   { name: "Circuits", page: "circuits" },
   { name: "Tasks", page: "tasks" },
   { name: "Workers", page: "workers", role: "admin" },
+  { name: "Webhooks", page: "webhooks", role: "admin" },
   { name: "Usage", page: "usage" },
   { name: "Access", page: "access", role: "admin" },
 ];

@@ -6,8 +6,8 @@ import { link } from "./route.js";
 const words = { running: "proving" };
 const tones = {
   good: ["completed", "active", "leader", "available", "verified", "contributed", "healthy", "prepared"],
-  bad: ["failed", "dead", "quarantined", "unreachable", "rejected", "insecure", "revoked", "stalled", "unreliable"],
-  busy: ["assigned", "running", "suspect", "draining", "candidate", "trial", "development", "slow", "declining"],
+  bad: ["failed", "dead", "quarantined", "unreachable", "rejected", "insecure", "revoked", "stalled", "unreliable", "disabled", "restored", "needs_new_secret", "not_allowed"],
+  busy: ["assigned", "running", "suspect", "draining", "candidate", "trial", "development", "slow", "declining", "failing"],
 };
 export const toneOf = (state) => Object.keys(tones).find((tone) => tones[tone].includes(state)) ?? "plain";
 

@@ -115,6 +115,7 @@ export const taskPage = {
             ["Key", key.status === "revoked" ? badge("revoked") : setupView(key.setup)],
             ["Labels", labelsView(task.labels)],
             ["Submitted", time(task.created_at)],
+            ["Kept until", task.expires_at && time(task.expires_at)],
             ["Worker", task.worker_id && workerLink(task.worker_id)],
             ["Waited", task.queue_ms !== undefined && duration(task.queue_ms)],
             ["Proving took", task.prove_ms !== undefined && duration(task.prove_ms)],

@@ -148,7 +148,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: Deliveries of the webhook {{ $labels.webhook }} of the project {{ $labels.project }} fail, or have stopped
+          summary: The webhook {{ $labels.webhook }} of the project {{ $labels.project }} fails, or has stopped
           runbook_url: "{{ $externalLabels.zkp_url }}/docs/troubleshooting.html#zkpwebhookfailing"
 
       - alert: ZkpGatewayErrors

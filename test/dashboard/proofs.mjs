@@ -27,6 +27,7 @@ async function downloadFiles({ page }) {
   zkpOk("receipt", "verify", receipt, "--ca", join(cluster("folder"), "certificates/ca.crt"), "--proof", proof);
 
   await shows(page, "#facts", "can forge proofs");
+  await shows(page, "#facts", "Kept until");
   await page.click("#verify");
   await shows(page, "#verdict.good", "Valid");
 }

@@ -21,6 +21,7 @@ import { testSickWorkers } from "./sick_workers.mjs";
 import { testSpellings } from "./spellings.mjs";
 import { testStages } from "./stages.mjs";
 import { testTasks } from "./tasks.mjs";
+import { testWebhooks } from "./webhooks.mjs";
 import { testWorkers } from "./workers.mjs";
 
 const groups = [
@@ -39,6 +40,7 @@ const groups = [
   testFailures,
   testSickWorkers,
   testDevelopmentNetwork,
+  testWebhooks,
   testAccounts,
 ];
 

@@ -1,4 +1,4 @@
-// What the dashboard shows of real workers that are slow, dead or quarantined.
+// What the dashboard shows of real workers that are slow, dead, unreliable or quarantined.
 import { strict as assert } from "node:assert";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -71,6 +71,16 @@ async function showDeadWorker({ page, t }) {
   await shows(page, "#head", "active");
 }
 
+async function showCrashingWorker({ page, t }) {
+  t.after(heal);
+  for (const command of ["kill", "start", "kill", "start", "kill", "start"]) {
+    cluster(command, SICK);
+    if (command === "start") await eventually(async () => (await fetch(`http://${cluster("address", SICK)}/ready`).catch(() => ({}))).ok);
+  }
+  await expectShown(page, "unreliable", "worker_unreliable");
+  await shows(page, "#facts", "in the last 15 minutes");
+}
+
 async function showQuarantinedWorker({ page, t }) {
   // In this copy of the program, two points of every proof change places.
   const folder = mkdtempSync(file("lying-"));
@@ -87,5 +97,6 @@ async function showQuarantinedWorker({ page, t }) {
 export async function testSickWorkers(inPage) {
   await inPage("a worker with a slow disk is named", showSlowWorker);
   await inPage("a worker that was killed is named, until it is back", showDeadWorker);
+  await inPage("a worker that keeps crashing is named after its restart", showCrashingWorker);
   await inPage("a worker that sends wrong proofs is named as quarantined", showQuarantinedWorker);
 }
