@@ -80,13 +80,18 @@ function webhookCard(webhook, context) {
   ]);
 }
 
-/** @type {(context: Context) => HTMLElement} */
-function addCard(context) {
+/** @type {(webhooks: Webhook[], context: Context) => HTMLElement} */
+function addCard(webhooks, context) {
   /** @type {(event: SubmitEvent) => Promise<void>} */
   const add = async (event) => {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.currentTarget);
-    if (await askForSecret(context, PATH, { url: String(new FormData(form).get("url")).trim() })) form.reset();
+    const url = String(new FormData(form).get("url")).trim();
+    const send = async () => (await askForSecret(context, PATH, { url })) && form.reset();
+    // After a problem, the webhook in the list may be from the request whose answer was lost.
+    const isKnown = !context.state.problem && webhooks.some((webhook) => webhook.url === url);
+    const ask = askingFirst("Add a second webhook?", "One for this URL exists, so it would get tasks twice.", "Add it", send);
+    await (isKnown ? ask() : send());
   };
   const { withSecret, problem } = context.state;
   const field = h("input", { id: "url", name: "url", type: "url", required: true, placeholder: "https://shop.example/hooks" });
@@ -119,7 +124,7 @@ export const webhooksPage = {
       head("Webhooks"),
       problemList("Problems of webhooks", problems),
       ...(webhooks.length ? webhooks.map((webhook) => webhookCard(webhook, context)) : [empty("This project has no webhooks.")]),
-      addCard(context),
+      addCard(webhooks, context),
     ];
   },
 };

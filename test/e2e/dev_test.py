@@ -101,9 +101,12 @@ def test_one_command_replaces_the_key_of_a_built_in_circuit(data):
     with dev(data) as service:
         api, keys = service.api(), set()
         for _ in range(2):
-            assert prove(api, tiny_task(1))["status"] == "completed"
+            task = prove(api, tiny_task(1))
+            assert task["result"]["verified"]
             keys.add(api.send("GET", "/api/v1/circuits/test/1/verification_key.json")[1])
             run(ZKP, "cluster", "replace-key", "test/1", "--data-dir", data)
+            task = api.get(f"/api/v1/proof/{task['task_id']}")
+            assert task["key_revoked"] and not task["result"]["verified"]
         assert len(keys) == 2
 
 

@@ -91,6 +91,7 @@ class Webhooks(Operated):
                 self.add_webhook(api, number)
         more = [(a - b) / (300 * ROUNDS) for a, b in zip(self.costs_of_rounds(projects, 300), without, strict=True)]
         print(f"\n300 webhooks in {project_count} projects, for each delivery: {more[0]:.2f} writing transactions, {more[1]:.2f} ms of CPU")
+        self.assertLessEqual(more[0], 0.5)
 
     def test_the_costs_with_ten_webhooks_in_each_project(self):
         self.measure_costs(30)

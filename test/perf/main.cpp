@@ -16,7 +16,7 @@ struct Settings {
   LoadOptions load;
   std::size_t concurrency = 0;
   double duration_s = 10, task_limit_s = 60;
-  bool json = false, print_body = false;
+  bool json = false;
 };
 
 void declare(CLI::App& app, Settings& settings) {
@@ -47,15 +47,10 @@ void declare(CLI::App& app, Settings& settings) {
       ->check(CLI::Range(0.001, 1e6))
       ->capture_default_str();
   app.add_flag("--json", settings.json, "Print JSON");
-  app.add_flag("--print-body", settings.print_body, "Print the first request's body and end");
 }
 
 base::Result<bool> run(Settings& settings) {
   ZKP_TRY(const Bodies bodies, Bodies::open(settings.bodies));
-  if (settings.print_body) {
-    fmt::print("{}\n", bodies.make(0));
-    return true;
-  }
   if (settings.load.rate == 0 && settings.concurrency == 0) {
     return base::Error{base::ErrorCode::invalid_argument, "want --rate or --concurrency"};
   }

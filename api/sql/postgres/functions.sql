@@ -1099,22 +1099,19 @@ BEGIN
   RETURN FOUND;
 END $$;
 
--- CircuitStore::discard_key(). Returns the number of tasks that prevent it, or NULL if there is no such built-in circuit. The
--- lock keeps the leader from claiming a task meanwhile.
-CREATE OR REPLACE FUNCTION discard_key(circuit text, now timestamptz, author text, change text) RETURNS bigint
+-- CircuitStore::discard_key(). Returns whether there is such a built-in circuit.
+CREATE OR REPLACE FUNCTION discard_key(circuit text, now timestamptz, author text, change text) RETURNS boolean
 LANGUAGE plpgsql AS $$
 DECLARE
-  in_flight bigint;
+  old circuits;
 BEGIN
-  PERFORM pg_advisory_xact_lock(7201, 1);
-  SELECT (SELECT count(*) FROM tasks t WHERE t.status IN ('assigned', 'running') AND t.circuit_id = circuit) INTO in_flight
-  FROM circuits c WHERE c.id = circuit AND c.project = '';
-  UPDATE circuits c SET ready = false, failure = '', key_digest = '', verification_key_json = ''
-  WHERE c.id = circuit AND c.ready AND in_flight = 0;
-  IF FOUND THEN
+  SELECT * INTO old FROM circuits c WHERE c.id = circuit AND c.project = '' FOR NO KEY UPDATE;
+  IF old.ready THEN
+    INSERT INTO revoked_keys VALUES ('', old.key_digest, old.verification_key_json, now) ON CONFLICT DO NOTHING;
+    UPDATE circuits c SET ready = false, failure = '', key_digest = '', verification_key_json = '' WHERE c.id = circuit;
     INSERT INTO audit_log (at, author, project, change) VALUES (now, author, 'default', change);
   END IF;
-  RETURN in_flight;
+  RETURN old.id IS NOT NULL;
 END $$;
 
 -- Fails the pending tasks of a circuit whose key cannot be made, and returns their ids. The lock waits for submissions that
@@ -1565,12 +1562,12 @@ BEGIN
   RETURN (SELECT count(*) FROM webhooks w WHERE w.project = of_project) < max_webhooks;
 END $$;
 
--- WebhookStore::update(). The first fifteen arrays have an element for each webhook, and the others one for each retry. A retry
+-- WebhookStore::update(). The first fourteen arrays have an element for each webhook, and the others one for each retry. A retry
 -- without a time is deleted. Two gateways may want the same webhooks, so the rows are locked in order.
 CREATE OR REPLACE FUNCTION update_webhooks(ids text[], revisions bigint[], holders text[], positions bigint[],
   retry_counts bigint[], delivered_counts bigint[], expired_counts bigint[], failure_counts bigint[], failing boolean[],
   disabled boolean[], pauses timestamptz[], delivery_times timestamptz[], error_times timestamptz[], errors text[],
-  all_due_times timestamptz[], retry_webhooks text[], retry_tasks uuid[], retry_failures bigint[], retry_times timestamptz[])
+  retry_webhooks text[], retry_tasks uuid[], retry_failures bigint[], retry_times timestamptz[])
 RETURNS SETOF text LANGUAGE plpgsql
 SET plan_cache_mode = force_generic_plan SET enable_seqscan = off SET enable_bitmapscan = off SET jit = off AS $$
 DECLARE
@@ -1595,10 +1592,6 @@ BEGIN
   )
   INSERT INTO webhook_retries SELECT * FROM changes WHERE due_at IS NOT NULL
   ON CONFLICT (webhook_id, task_id) DO UPDATE SET failures = excluded.failures, due_at = excluded.due_at;
-  FOR i IN 1 .. cardinality(ids) LOOP
-    CONTINUE WHEN all_due_times[i] IS NULL OR (ids[i] = ANY (applied)) IS NOT TRUE;
-    UPDATE webhook_retries SET due_at = all_due_times[i] WHERE webhook_id = ids[i] AND due_at > all_due_times[i];
-  END LOOP;
   RETURN QUERY SELECT unnest(applied);
 END $$;
 

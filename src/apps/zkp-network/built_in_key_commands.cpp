@@ -6,15 +6,15 @@
 #include "base/pause.h"
 #include "cli/command/network_commands.h"
 #include "cli/program/program.h"
+#include "cluster/proofs/checking/circom_checker.h"
 #include "cluster/store/network_clock.h"
+#include "cluster/store/sqlite/sqlite_store.h"
 #include "cluster/worker/first_keys.h"
 
 namespace zkp::apps {
 namespace {
 
-// The command waits for about half a minute for a moment at which no task uses the key.
-constexpr int kMaxTriesToDiscard = 120;
-constexpr std::chrono::milliseconds kPauseBetweenTries{250};
+constexpr std::chrono::milliseconds kPauseBetweenLooks{250};
 
 struct ReplaceKeyOptions : StoreOptions {
   std::string circuit;
@@ -29,37 +29,65 @@ void declare_built_in(CLI::App& command, std::string& circuit) {
       ->required();
 }
 
-base::Status replace_key(const ReplaceKeyOptions& options, const cli::Environment& environment) {
-  ZKP_TRY(const auto shape, statement::Shape::parse(options.circuit));
-  ZKP_TRY(const auto store, open_store(options, environment));
-  for (int tries = 1;; ++tries) {
-    ZKP_TRY(const base::Time now, cluster::store::read_network_time(store->clock()));
-    const base::Status discarded = store->circuits().discard_key({shape, author(), now});
-    if (discarded.ok()) break;
-    if (discarded.error().code != base::ErrorCode::conflict || tries == kMaxTriesToDiscard ||
-        !base::pause(kPauseBetweenTries, environment.stop)) {
-      return discarded;
-    }
+base::Result<statement::Shape> parse_built_in(const std::string& name,
+                                              const cli::Environment& environment) {
+  ZKP_TRY(auto shape, statement::Shape::parse(name));
+  const cluster::proofs::CircomChecker checker(
+      {.kernels = environment.kernels, .random = environment.random});
+  ZKP_CHECK(checker.check_shape(shape));
+  return shape;
+}
+
+// `part` is a file or a folder that the owner of such a folder always has.
+base::Status check_folder(const std::string& folder, const char* part, const char* owner) {
+  if (std::error_code error; std::filesystem::exists(std::filesystem::path(folder) / part, error))
+    return {};
+  return base::Error{
+      base::ErrorCode::not_found,
+      fmt::format("{}: this is not the folder of {}. Name it with --data-dir", folder, owner)};
+}
+
+// A worker that still begins one of these attempts would remember the old key again.
+base::Status await_old_attempts(cluster::store::TaskStore& store, const statement::Shape& shape,
+                                const std::stop_token& stop) {
+  ZKP_TRY(auto old, store.in_flight());
+  std::erase_if(old, [&](const auto& task) { return task.statement.circuit != shape; });
+  if (!old.empty())
+    fmt::print(
+        stderr,
+        "Waiting for {} attempts with the old key to end. They end only while the network runs.\n",
+        old.size());
+  while (!old.empty()) {
+    if (!base::pause(kPauseBetweenLooks, stop))
+      return base::Error{base::ErrorCode::cancelled, "cancelled. Repeat the command"};
+    ZKP_TRY(const auto now, store.find(old.back().id));
+    if (!is_in_flight(now) || now.attempt != old.back().attempt) old.pop_back();
   }
+  return {};
+}
+
+base::Status replace_key(const ReplaceKeyOptions& options, const cli::Environment& environment) {
+  ZKP_TRY(const auto shape, parse_built_in(options.circuit, environment));
+  if (options.database.empty())
+    ZKP_CHECK(check_folder(options.data_dir, cluster::store::kSqliteFile, "`zkp dev`"));
+  ZKP_TRY(const auto store, open_store(options, environment));
+  ZKP_TRY(const base::Time now, cluster::store::read_network_time(store->clock()));
+  ZKP_CHECK(store->circuits().discard_key({shape, author(), now}));
+  ZKP_CHECK(await_old_attempts(store->tasks(), shape, environment.stop));
   if (options.database.empty()) {
     ZKP_CHECK(cluster::worker::FirstKeys(std::filesystem::path(options.data_dir) / kDevWorkerId)
                   .forget(shape));
   }
-  fmt::print("The next task of {} gets a new key, under which earlier proofs do not verify.\n",
+  fmt::print("The next task of {} gets a new key, and earlier proofs are shown as revoked.\n",
              shape.id());
   if (options.database.empty()) return {};
   fmt::print("Now run `zkp worker forget-key {}` on each worker's machine.\n", shape.id());
   return {};
 }
 
-base::Status forget_key(const ForgetKeyOptions& options, const cli::Environment& /*environment*/) {
-  ZKP_TRY(const auto shape, statement::Shape::parse(options.circuit));
-  if (std::error_code error; !std::filesystem::is_directory(options.data_dir, error)) {
-    return base::Error{
-        base::ErrorCode::not_found,
-        fmt::format("{}: there is no such folder. Name the worker's folder with --data-dir",
-                    options.data_dir)};
-  }
+base::Status forget_key(const ForgetKeyOptions& options, const cli::Environment& environment) {
+  ZKP_TRY(const auto shape, parse_built_in(options.circuit, environment));
+  ZKP_CHECK(check_folder(options.data_dir, "results", "a worker"));
   ZKP_TRY(const bool had_key, cluster::worker::FirstKeys(options.data_dir).forget(shape));
   fmt::print("The worker of {} {} of {}, and accepts the next one.\n", options.data_dir,
              had_key ? "has forgotten its key" : "has no key", shape.id());

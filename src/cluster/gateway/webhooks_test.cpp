@@ -200,8 +200,8 @@ TEST(WebhookRetryTest, OnlyNewTasksShowThatAReceiverIsDown) {
   EXPECT_TRUE(may_send(progress, now - std::chrono::days(365)));
   note_answer(progress, {204}, true, now);
   for (int i = 0; i < 10; ++i) note_answer(progress, {502}, true, now);
-  EXPECT_FALSE(would_end_outage(progress, now + 59s)) << "it refuses only some tasks";
-  EXPECT_TRUE(would_end_outage(progress, now + 60s));
+  EXPECT_FALSE(would_end_outage(progress, true, now + 59s)) << "it refuses only some tasks";
+  EXPECT_TRUE(would_end_outage(progress, true, now + 60s));
 }
 
 TEST_F(WebhooksTest, DeliversLaterTasksWithTheirResultsAndSignatures) {
@@ -343,23 +343,22 @@ TEST_F(WebhooksTest, ANewTaskPassesHundredsThatHang) {
 
 TEST_F(WebhooksTest, AProbeFindsAReceiverThatIsBackAndAllTasksFollow) {
   create();
-  receiver_.answer([](const Delivery&) { return http::Response{.status = 500}; });
-  for (int i = 0; i < 2; ++i) end_task();
-  // After three failures, these two are due in five minutes.
-  for (const base::Duration delay : {0s, 6s, 36s}) {
-    clock_.advance(delay);
-    ASSERT_TRUE(base::eventually([&] {
-      return state().value("next_retry_at", "") > base::to_rfc3339(clock_.now()) &&
-             state()["retrying"] == 2;
-    }));
-  }
-  receiver_.answer_with(503);
-  for (int i = 0; i < 3; ++i) end_task();
-  ASSERT_TRUE(base::eventually(
-      [&] { return is_receiver_down(store_->webhooks().list({})->at(0).progress); }));
-  receiver_.answer_with(200);
+  gateway_.reset();
+  // After a long outage, no retry is due for an hour.
+  const store::Webhook stored = store_->webhooks().list({})->at(0);
+  store::WebhookUpdate update{stored.id, stored.revision, ""};
+  update.progress = {
+      .position = 200, .retries = 200, .failures_in_a_row = 200, .last_error_at = clock_.now()};
+  const auto destinations = std::exchange(options_.webhooks.destinations, {});
+  start();
+  for (int i = 0; i < 200; ++i)
+    update.retries.push_back({task::TaskId::parse(end_task()).value(), 5, clock_.now() + 1h});
+  ASSERT_EQ(store_->webhooks().update({update})->size(), 1U);
+  options_.webhooks.destinations = destinations;
+  start();
   clock_.advance(30s);
-  EXPECT_TRUE(reaches("delivered", 5));
+  EXPECT_TRUE(reaches("delivered", 200));
+  EXPECT_TRUE(reaches("backlog", 0));
 }
 
 TEST_F(WebhooksTest, ARepeatedRequestMakesNoSecondWebhookOrSecret) {

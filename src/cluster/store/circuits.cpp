@@ -67,17 +67,9 @@ AuditEntry Deletion::audit_entry() const {
   return {at, author, name.project, "deleted " + list};
 }
 
-base::Status KeyDiscard::check(bool circuit_exists, std::uint64_t tasks_in_flight) const {
-  if (!circuit_exists) {
-    return base::Error{
-        base::ErrorCode::not_found,
-        fmt::format("the network has no key for a built-in circuit {}", circuit.to_string())};
-  }
-  if (tasks_in_flight == 0) return {};
-  return base::Error{
-      base::ErrorCode::conflict,
-      fmt::format("workers are running {} tasks with the key of {}. Let them end, or cancel them",
-                  tasks_in_flight, circuit.to_string())};
+base::Error KeyDiscard::not_found() const {
+  return {base::ErrorCode::not_found,
+          fmt::format("the network has no key for a built-in circuit {}", circuit.to_string())};
 }
 
 AuditEntry KeyDiscard::audit_entry() const {

@@ -113,8 +113,7 @@ struct KeyDiscard {
   Author author = {};
   base::Time at{};
 
-  // Returns the error of discard_key(), if any.
-  [[nodiscard]] base::Status check(bool circuit_exists, std::uint64_t tasks_in_flight) const;
+  [[nodiscard]] base::Error not_found() const;
   [[nodiscard]] AuditEntry audit_entry() const;
 };
 
@@ -211,13 +210,14 @@ class CircuitStore {
   // unless the circuit exists or was counted before. Fails if BuiltInCharge::check() does.
   virtual base::Status charge_built_in(const ProjectId& project, const statement::Shape& shape,
                                        const BuiltInCharge& charge) = 0;
-  // Lists the built-in circuits without a key that a pending task is waiting for.
+  // Lists the built-in circuits without a key that a pending task is waiting for. It leaves out
+  // those with a task in flight, whose proof with a discarded key would look wrong under a new one.
   virtual base::Result<std::vector<Circuit>> wanted_circuits() = 0;
   // Stores the key of a built-in circuit, unless it already has one. Returns the stored circuit.
   virtual base::Result<Circuit> publish_circuit(Term term, const Circuit& circuit) = 0;
   // Takes the key from a built-in circuit, so that a worker makes a new one for its next task.
-  // Fails with not_found if the circuit has never been used, and with `conflict` while one of its
-  // tasks is in flight: that task's proof would look wrong under the new key.
+  // The old key counts as revoked in the project with the empty name.
+  // Fails with not_found if the circuit has never been used.
   virtual base::Status discard_key(const KeyDiscard& discard) = 0;
   // Records that no worker could make the key, fails the tasks that are waiting for it, and returns
   // their ids. The next submission makes the circuit wanted again.

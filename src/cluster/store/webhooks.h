@@ -15,6 +15,8 @@ namespace zkp::cluster::store {
 
 inline constexpr std::size_t kMaxWebhooksOfProject = 10;
 inline constexpr std::size_t kSeedTagBytes = 16;
+// This limit keeps the call short. The other retries follow once one of these is delivered.
+inline constexpr std::size_t kMaxResumedRetries = 20'000;
 
 // Gateways derive a secret from its seed with their key. `key_check` identifies that key.
 struct WebhookSecret {
@@ -72,7 +74,6 @@ struct WebhookUpdate {
   // These retries are added or replaced, and those of `done` removed. No task may occur twice.
   std::vector<Retry> retries = {};
   std::vector<TaskId> done = {};
-  std::optional<base::Time> all_due_at = {};  // Afterwards, no retry is due later than this.
 };
 
 // A change that a client makes to a webhook of its project. It goes into the audit log.
@@ -97,8 +98,8 @@ class WebhookStore {
   virtual base::Status remove(const WebhookChange& change) = 0;
   // It also changes nothing if the seeds have the same first kSeedTagBytes, as in a repeated request.
   virtual base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) = 0;
-  // Enables the webhook, also after a restore, ends its pause, makes all its retries due, and takes
-  // it from its holder.
+  // Enables the webhook, also after a restore, ends its pause, makes up to kMaxResumedRetries due,
+  // and takes it from its holder.
   virtual base::Status resume(const WebhookChange& change) = 0;
 
   // Returns up to `limit` retries with due_at <= `now`, earliest first. After them come those with

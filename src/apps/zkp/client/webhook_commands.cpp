@@ -1,4 +1,6 @@
 // The commands of `zkp webhooks`, which manage where a project's finished tasks are sent.
+#include <set>
+
 #include <fmt/format.h>
 
 #include "apps/zkp/client/network_names.h"
@@ -41,7 +43,9 @@ base::Status call_webhooks(const WebhookArguments& options, const cli::Environme
 base::Status add_webhook(const WebhookArguments& options, const cli::Environment& environment) {
   ZKP_TRY(const cluster::client::Labels labels, cluster::client::parse_labels(options.labels));
   cli::Json body{{"url", options.receiver}};
-  if (!options.event_types.empty()) body["event_types"] = options.event_types;
+  constexpr std::size_t kAllEventTypes = 3;
+  const std::set<std::string> types(options.event_types.begin(), options.event_types.end());
+  if (!types.empty() && types.size() < kAllEventTypes) body["event_types"] = types;
   if (!options.circuit.empty()) body["circuit_type"] = options.circuit;
   if (!labels.empty()) body["labels"] = labels;
   const std::string text = body.dump(-1, ' ', false, cli::Json::error_handler_t::replace);

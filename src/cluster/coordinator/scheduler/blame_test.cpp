@@ -102,6 +102,26 @@ TEST_F(BlameTest, TheFourthLossOnOneWorkerIsNoFailureIfAnotherHasJoined) {
   EXPECT_EQ(prove(good), "w2");
 }
 
+TEST_F(BlameTest, ATaskWaitsForAWorkerThatRestartsButNotForEver) {
+  const auto leave = [&] {
+    world.heartbeating.erase({"w2"});
+    world.tell(WorkerDraining{{"w2"}});
+    world.tell(WorkerLeft{{"w2"}});
+  };
+  start_process("w1");
+  start_process("w2");
+  for (const bool returns : {true, false}) {
+    leave();
+    const int number = world.submit();
+    for (int i = 0; i < task::kLossesBeforeIsolation; ++i) crash_with(number);
+    world.pass(4min);
+    EXPECT_EQ(task(number).status, Status::pending);
+    if (returns) start_process("w2");
+    world.pass(1min);
+    EXPECT_EQ(prove(number), returns ? "w2" : "w1");
+  }
+}
+
 TEST_F(BlameTest, WithoutAnotherWorkerTheErrorNamesBothCauses) {
   start_process("w1");
   start_process("small");
@@ -161,8 +181,35 @@ TEST_F(BlameTest, AWorkerThatFreezesRestsLongerEachTimeAndRecoversWithAProof) {
   EXPECT_EQ(view("w1").faults, 3U) << "it is no fault to drain and restart";
 }
 
+TEST_F(BlameTest, MostWorkersNeverRestAtOnce) {
+  join_busy("w3");
+  for (int i = 0; i < 6; ++i) {
+    for (const char* worker : {"w1", "w2"}) start_process(worker);
+  }
+  const int number = world.submit();
+  world.pass(35s);
+  EXPECT_EQ(task(number).status, Status::assigned);
+}
+
+TEST_F(BlameTest, ASetupWaitsForABusyWorkerInsteadOfCrashingWithTheSameOne) {
+  start_process("w2");
+  TestWorld::Row alone;
+  alone.task.losses = task::kLossesBeforeIsolation;
+  const int long_task = world.submit(alone);
+  start_process("w1");
+  world.wanted[{"test/1"}] = "";
+  world.pass(3s);
+  ASSERT_THAT(world.sent(), HasSubstr("setup test/1 w1"));
+  start_process("w1");
+  world.pass(1min);
+  EXPECT_EQ(world.sent(), "");
+  prove(long_task);
+  world.pass(7s);
+  EXPECT_THAT(world.sent(), HasSubstr("setup test/1 w2"));
+}
+
 TEST_F(BlameTest, FaultsEndWithTimeOrByCommand) {
-  for (int i = 0; i < 3; ++i) start_process("w1"), start_process("w2");
+  for (const char* worker : {"w1", "w1", "w1", "w2", "w2", "w2"}) start_process(worker);
   world.tell(ReleaseRequested{{"w2"}});
   EXPECT_EQ(view("w1").condition, Condition::unreliable);
   EXPECT_EQ(view("w2").condition, Condition::healthy);

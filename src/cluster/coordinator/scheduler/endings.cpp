@@ -26,7 +26,8 @@ Need Scheduler::need_of(const Flight& flight) {
           .key_digest = flight.key_digest,
           .previous_worker = flight.worker,
           .extra_memory_bytes = flight.extra_memory_bytes,
-          .failed_on = flight.failed_on};
+          .failed_on = flight.failed_on,
+          .must_move = flight.losses >= task::kLossesBeforeIsolation};
 }
 
 Scheduler::Flight Scheduler::flight_of(const TaskInFlight& entry) {

@@ -74,7 +74,10 @@ void Setups::place(const Workers& workers, LeaseTime lease_now, Effects& effects
     const WorkerId* worker = workers.choose_for_setup(avoided, lease_now);
     std::vector<WorkerId> tried(job.failed_on.begin(), job.failed_on.end());
     tried.insert(tried.end(), job.stalled_on.begin(), job.stalled_on.end());
-    if (worker == nullptr && workers.choose_for_setup(tried, lease_now) != nullptr) {
+    const Need need{.proof_system = statement::kGroth16,
+                    .failed_on = tried,
+                    .must_move = job.losses >= task::kLossesBeforeIsolation};
+    if (worker == nullptr && workers.has_untried(need, lease_now)) {
       // Waits for a busy worker that has not failed this setup, and may have more memory.
       job.not_before = lease_now + options_.lease;
       continue;

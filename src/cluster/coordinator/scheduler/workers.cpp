@@ -8,6 +8,8 @@ namespace {
 
 // A dead worker is removed this long after its last message, unless it is quarantined.
 constexpr base::Duration kDeadRetention = std::chrono::minutes(10);
+// A task that has failed repeatedly on the remaining workers waits this long for one that has left.
+constexpr base::Duration kMaxRestartTime = std::chrono::minutes(5);
 // A worker that has declined a task gets no tasks with the same key for this long.
 constexpr base::Duration kAvoidDuration = std::chrono::seconds(10);
 constexpr std::size_t kMaxKeys = 64;  // The number of keys that are remembered for each worker.
@@ -65,13 +67,6 @@ bool is_able(const KnownWorker& worker, const Need& need) {
 
 bool has_failed_on(const Need& need, const WorkerId& id) {
   return std::ranges::find(need.failed_on, id) != need.failed_on.end();
-}
-
-// Returns how strong the reasons are not to give this task to this worker, from 0 to 2.
-int doubt_about(const WorkerId& id, const KnownWorker& worker, const Need& need) {
-  if (need.must_move && has_failed_on(need, id)) return 2;
-  const Reliability& reliability = worker.vitals.reliability();
-  return (need.failed_on.empty() ? reliability.rests() : reliability.is_unreliable()) ? 1 : 0;
 }
 
 }  // namespace
@@ -276,13 +271,17 @@ std::vector<WorkerId> Workers::expire(LeaseTime lease_now) {
 std::vector<WorkerId> Workers::review(LeaseTime lease_now) {
   std::vector<WorkerId> changed;
   to_probe_.clear();
+  std::size_t alive = 0, resting = 0;
   for (auto& [id, worker] : workers_) {
     if (worker.short_tasks_until && *worker.short_tasks_until < lease_now) end_short_tasks(id);
     worker.vitals.expire(lease_now);
+    if (worker.alive) ++alive;
+    if (worker.alive && worker.vitals.reliability().rests()) ++resting;
     if (worker.vitals.probe_interval()) to_probe_.push_back(id);
     const Condition condition = worker.vitals.condition();
     if (std::exchange(worker.logged_condition, condition) != condition) changed.push_back(id);
   }
+  may_rest_ = 2 * resting <= alive;
   return changed;
 }
 
@@ -307,16 +306,26 @@ bool Workers::can_run(const KnownWorker& worker, const Need& need, LeaseTime lea
 bool Workers::is_worth_waiting_for(const KnownWorker& worker, const Need& need,
                                    LeaseTime lease_now) const {
   const Health now = health(worker, lease_now);
-  return (now == Health::active || now == Health::suspect) &&
+  const bool may_return = need.must_move && (now == Health::dead || now == Health::draining) &&
+                          !worker.record.quarantined && lease_now - worker.heard < kMaxRestartTime;
+  return (now == Health::active || now == Health::suspect || may_return) &&
          (worker.slots == 0 || is_able(worker, need)) && !worker.vitals.hangs() &&
          worker.vitals.condition() != Condition::declining;
 }
 
+int Workers::doubt_about(const Entry& entry, const Need& need) const {
+  if (need.must_move && has_failed_on(need, entry.first)) return 2;
+  const Reliability& reliability = entry.second.vitals.reliability();
+  return (need.failed_on.empty() ? may_rest_ && reliability.rests() : reliability.is_unreliable())
+             ? 1
+             : 0;
+}
+
 // A worker that crashes is always free, so a task must be willing to wait for a busy one.
 bool Workers::is_least_doubted(const Entry& entry, const Need& need, LeaseTime lease_now) const {
-  const int doubt = doubt_about(entry.first, entry.second, need);
+  const int doubt = doubt_about(entry, need);
   return doubt == 0 || std::ranges::none_of(workers_, [&](const Entry& other) {
-           return doubt_about(other.first, other.second, need) < doubt &&
+           return doubt_about(other, need) < doubt &&
                   is_worth_waiting_for(other.second, need, lease_now);
          });
 }
@@ -338,10 +347,10 @@ bool Workers::helps(const Entry& entry, const Need& need, LeaseTime lease_now) c
   const base::Duration delay = vitals.delay_of(need.duration.value_or(kUnknownDuration),
                                                has_key(entry.second, need.key_digest));
   if (need.waited >= delay && !has_stalled_here) return true;
-  const int doubt = doubt_about(entry.first, entry.second, need);
+  const int doubt = doubt_about(entry, need);
   return std::ranges::none_of(workers_, [&](const Entry& other) {
     return other.second.vitals.handicap() < handicap && can_run(other.second, need, lease_now) &&
-           doubt_about(other.first, other.second, need) <= doubt;
+           doubt_about(other, need) <= doubt;
   });
 }
 

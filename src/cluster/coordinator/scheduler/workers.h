@@ -184,6 +184,8 @@ class Workers {
   // no task should wait for.
   [[nodiscard]] bool is_worth_waiting_for(const KnownWorker& worker, const Need& need,
                                           LeaseTime lease_now) const;
+  // Returns how strong the reasons are not to give this task to this worker, from 0 to 2.
+  [[nodiscard]] int doubt_about(const Entry& entry, const Need& need) const;
   [[nodiscard]] bool is_least_doubted(const Entry& entry, const Need& need,
                                       LeaseTime lease_now) const;
   [[nodiscard]] bool helps(const Entry& entry, const Need& need, LeaseTime lease_now) const;
@@ -199,6 +201,8 @@ class Workers {
   // The live workers that have short tasks, no free slot, and room for a task ahead.
   std::set<const Entry*, MostFreeFirst> with_room_ahead_;
   std::vector<WorkerId> to_probe_;  // The workers that needed probes at the last review().
+  // If most workers have faults, the cause is probably elsewhere, and the rest could not do the work.
+  bool may_rest_ = true;
   std::uint64_t claims_ = 0, last_probe_ = 0;  // `last_probe_` is the number of that claim.
   // This cache lasts for a heartbeat, or until a worker joins or is lost.
   mutable std::optional<task::Abilities> abilities_;

@@ -117,6 +117,11 @@ Result<Circuit> CircuitDirectory::find_ready(const ProjectId& project,
                fmt::format("{} has no key yet: submit a task for it first", shape.id())};
 }
 
+Result<bool> CircuitDirectory::is_replaced(const std::string& key_digest) const {
+  ZKP_TRY(const store::KeyStanding standing, store_.standing_of({{}, key_digest}));
+  return standing.is_revoked;
+}
+
 Result<Circuit> CircuitDirectory::find_for_proofs(const ProjectId& project,
                                                   std::string_view name) const {
   auto live = find_ready(project, name);

@@ -38,6 +38,9 @@ class CircuitDirectory {
   [[nodiscard]] base::Result<store::Circuit> find_for_proofs(const statement::ProjectId& project,
                                                              std::string_view name) const;
 
+  // Returns whether an operator has replaced this key of a built-in circuit.
+  [[nodiscard]] base::Result<bool> is_replaced(const std::string& key_digest) const;
+
   // Checks a name for a new registered circuit: 1 to 48 letters, digits, '_', '-' or '.', beginning
   // with a letter. It must not be the name of a family.
   [[nodiscard]] base::Status check_new_name(std::string_view name) const;

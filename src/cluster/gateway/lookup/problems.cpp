@@ -481,8 +481,9 @@ std::optional<Problem> find_restore(std::optional<base::Time> restored_at, base:
                   "after the dump work again. Webhooks wait until they are resumed, because they "
                   "may have been removed or got another secret.",
                   base::to_rfc3339(*restored_at)),
-      "Look through `zkp keys list`, and repeat `zkp keys revoke` and `zkp circuit "
-      "revoke`. In each project, look through `zkp webhooks list`. This warning ends after a day."};
+      "Look through `zkp keys list`, and repeat `zkp keys revoke`, `zkp circuit "
+      "revoke` and `zkp cluster replace-key`. In each project, look through `zkp webhooks list`. "
+      "This warning ends after a day."};
 }
 
 Problems find_problems(const NetworkState& state) {

@@ -118,9 +118,8 @@ base::Result<ResultHandler::Piece> ResultHandler::read_piece(Reader& reader) con
 }
 
 http::Awaitable<base::Result<ResultHandler::Piece>> ResultHandler::next(Reader& reader) {
-  // A project's event streams have a queue of their own, so that its requests do not wait for them.
-  const std::string owner =
-      reader.caller.project.value + (reader.stream != nullptr ? " events" : "");
+  // A project's readers have a queue of their own, so that its other requests do not wait for them.
+  const std::string owner = reader.caller.project.value + " results";
   auto piece = co_await deps_.lanes.run(Lane::heavy, owner, [&] { return read_piece(reader); });
   const base::Status allowed = co_await deps_.access.check_again(reader.caller);
   if (!allowed.ok()) co_return allowed.error();

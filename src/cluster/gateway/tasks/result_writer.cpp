@@ -32,7 +32,8 @@ base::Result<nlohmann::ordered_json> ResultWriter::complete(const task::Task& ta
     retention_.emplace(retention);
   }
   if (*retention_) json["expires_at"] = base::to_rfc3339(*shown_end(task, reader_) + **retention_);
-  if (task.failure || task.statement.circuit.registered() == nullptr) return {std::move(json)};
+  if (task.failure || (task.statement.circuit.shape() != nullptr && !task.proof))
+    return {std::move(json)};
   ZKP_TRY(const Standing standing, standing_of(task));
   if (standing.is_revoked) add_revocation(task, json);
   if (standing.is_insecure && task.proof) add_insecure_key(json);
@@ -42,6 +43,13 @@ base::Result<nlohmann::ordered_json> ResultWriter::complete(const task::Task& ta
 
 base::Result<ResultWriter::Standing> ResultWriter::standing_of(const task::Task& task) {
   const statement::CircuitId& id = task.statement.circuit;
+  if (id.shape() != nullptr) {
+    if (!replaced_.contains(task.key_digest)) {
+      ZKP_TRY(const bool is_replaced, sources_.directory.is_replaced(task.key_digest));
+      replaced_[task.key_digest] = is_replaced;
+    }
+    return Standing{.is_revoked = replaced_.at(task.key_digest)};
+  }
   if (const auto known = standings_.find(id); known != standings_.end()) return known->second;
   const auto circuit = sources_.directory.find_for_proofs(task.project, id.id_in_project());
   if (!circuit.ok() && circuit.error().code == base::ErrorCode::unavailable) return circuit.error();

@@ -60,6 +60,7 @@ class ResultWriter {
   Caller reader_;
   std::optional<std::optional<base::Duration>> retention_;  // It is read for the first task.
   std::map<statement::CircuitId, Standing> standings_;
+  std::map<std::string, bool> replaced_;  // For built-in circuits, by the digest of a key.
 };
 
 }  // namespace zkp::cluster::gateway

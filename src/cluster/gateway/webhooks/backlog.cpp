@@ -15,6 +15,7 @@ constexpr std::size_t kMaxUnderWayOfWebhook = 8;
 // Older untried tasks wait in the store, as retries that are due.
 constexpr std::size_t kMaxUntried = 256;
 constexpr std::size_t kRetriesPerRead = 64;
+constexpr int kMaxEarlyFailures = 16;
 
 }  // namespace
 
@@ -44,10 +45,6 @@ store::WebhookUpdate WebhookBacklog::update(const std::string& holder) {
     if (std::exchange(task.is_stored, true)) continue;
     update.retries.push_back({id, 0, now});
     ++webhook_.progress.retries;
-  }
-  if (std::exchange(has_ended_outage_, false)) {
-    update.all_due_at = now;
-    may_have_due_retries_ = true;
   }
   update.progress = webhook_.progress;
   has_news_ = false;
@@ -90,8 +87,9 @@ bool WebhookBacklog::take_piece(const store::StreamPiece& piece) {
 std::optional<store::WebhookStore::Due> WebhookBacklog::wanted_retries() const {
   if (!due_.empty() || !may_send_now() || under_way() >= kMaxUnderWayOfWebhook) return std::nullopt;
   const base::Time now = clock_.now(), horizon = now + kRetryHorizon;
-  if (may_have_due_retries_)
-    return {{now, horizon, kRetriesPerRead + open_.size() + unsaved_.size()}};
+  const std::size_t limit = kRetriesPerRead + open_.size() + unsaved_.size();
+  if (early_failures_left_ > 0) return {{horizon, horizon, limit}};
+  if (may_have_due_retries_) return {{now, horizon, limit}};
   const bool probes = open_.empty() && !has_news_ && webhook_.first_retry_at &&
                       is_probe_due(webhook_.progress, now);
   if (probes) return {{horizon, horizon, 1}};
@@ -101,13 +99,12 @@ std::optional<store::WebhookStore::Due> WebhookBacklog::wanted_retries() const {
 void WebhookBacklog::take_retries(const std::vector<Retry>& retries) {
   for (const Retry& retry : retries) {
     if (due_.size() == kRetriesPerRead) break;
-    // A probe that fails does not move its task further along the schedule.
-    const bool is_early = !may_have_due_retries_ && retry.failures > 1;
-    const OpenTask task{.failures = retry.failures - (is_early ? 1 : 0), .is_stored = true};
+    const OpenTask task{retry.failures, true, retry.failures > 0 && retry.due_at > clock_.now()};
     if (!unsaved_.contains(retry.task) && open_.try_emplace(retry.task, task).second)
       due_.push_back(retry.task);
   }
   may_have_due_retries_ = due_.size() == kRetriesPerRead;
+  if (due_.empty()) early_failures_left_ = 0;
   webhook_.first_retry_at.reset();  // Only refresh() allows another probe.
 }
 
@@ -145,12 +142,19 @@ void WebhookBacklog::put_back(const TaskId& task) {
 
 void WebhookBacklog::finish(const TaskId& task, const io::curl::Poster::Answer& answer) {
   const base::Time now = clock_.now();
-  const std::uint64_t failures = open_.at(task).failures;
-  if (is_delivered(answer) && would_end_outage(webhook_.progress, now)) has_ended_outage_ = true;
-  note_answer(webhook_.progress, answer, failures == 0, now);
+  const OpenTask ended = open_.at(task);
+  const bool is_first_try = ended.failures == 0;
+  if (is_delivered(answer) && ((ended.is_early && early_failures_left_ > 0) ||
+                               would_end_outage(webhook_.progress, is_first_try, now))) {
+    early_failures_left_ = kMaxEarlyFailures;
+  } else if (!is_delivered(answer) && ended.is_early && early_failures_left_ > 0) {
+    --early_failures_left_;
+  }
+  note_answer(webhook_.progress, answer, is_first_try, now);
   if (is_delivered(answer)) return close(task);
-  close_for_retry({task, failures + 1,
-                   now + retry_delay(failures + 1, answer.retry_after, random_.next_u64())});
+  const std::uint64_t failures = ended.failures + (ended.is_early ? 0 : 1);
+  close_for_retry(
+      {task, failures, now + retry_delay(failures, answer.retry_after, random_.next_u64())});
 }
 
 void WebhookBacklog::expire(const TaskId& task) {

@@ -60,6 +60,7 @@ class WebhookBacklog {
   struct OpenTask {
     std::uint64_t failures = 0;
     bool is_stored = false;  // Whether it counts as a Retry.
+    bool is_early = false;  // It is sent before its time, so a failure does not lengthen its delay.
   };
   [[nodiscard]] bool may_send_now() const;
   TaskId begin_from(std::deque<TaskId>& queue, bool newest);
@@ -79,7 +80,9 @@ class WebhookBacklog {
   bool is_turn_of_newest_ = true;
 
   std::map<TaskId, std::optional<store::Retry>> unsaved_;  // An empty value deletes the Retry.
-  bool has_news_ = false, has_ended_outage_ = false;
+  bool has_news_ = false;
+  // After an outage, retries are sent before their time until so many in a row have failed.
+  int early_failures_left_ = 0;
 };
 
 }  // namespace zkp::cluster::gateway

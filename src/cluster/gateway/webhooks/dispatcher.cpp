@@ -18,7 +18,8 @@ namespace {
 constexpr std::chrono::milliseconds kMinReadInterval{100};
 // A round reads about this many entries of streams, divided among the places from which it reads.
 constexpr std::size_t kEntriesPerRound = 1024, kMinEntriesPerPlace = 8;
-constexpr std::size_t kEventsPerRead = 32;
+// An event counts towards the memory only once it is built, and it can have megabytes.
+constexpr std::size_t kEventsPerRead = 8;
 // With this many changed retries, a webhook does not wait for the next regular commit.
 constexpr std::size_t kMaxUnsavedRetries = 512;
 
@@ -89,6 +90,7 @@ void WebhookDispatcher::take_answers() {
 void WebhookDispatcher::read_webhooks() {
   const auto webhooks = deps_.store.webhooks().list({});
   read_at_ = Clock::now();
+  short_of_memory_.clear();
   if (!webhooks.ok()) return;
   std::map<std::string, Seen> seen_before = std::exchange(seen_, {});
   std::map<std::string, Held> held_before = std::exchange(held_, {});
@@ -218,7 +220,8 @@ void WebhookDispatcher::deliver() {
   std::map<statement::ProjectId, std::vector<Delivery>> of_projects;
   for (auto& [id, held] : held_) {
     const store::Webhook& webhook = held.backlog->webhook();
-    if (!held.backlog->is_idle() && deps_.health.can_deliver(webhook))
+    if (!held.backlog->is_idle() && !short_of_memory_.contains(webhook.project) &&
+        deps_.health.can_deliver(webhook))
       begin_deliveries(held, of_projects[webhook.project]);
   }
   for (auto& [project, deliveries] : of_projects) {
@@ -260,6 +263,7 @@ bool WebhookDispatcher::send(const Delivery& delivery,
   const auto memory = std::make_shared<io::http::Budget::Reservation>(deps_.memory);
   memory->set_owner(webhook.project.value);
   if (!memory->grow(body.size())) {
+    short_of_memory_.insert(webhook.project);
     backlog->put_back(delivery.task);
     return false;
   }

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <thread>
 #include <vector>
 
@@ -86,6 +87,7 @@ class WebhookDispatcher {
   // Only the thread uses these members. The keys are the ids of webhooks.
   std::map<std::string, Held> held_;
   std::map<std::string, Seen> seen_;
+  std::set<statement::ProjectId> short_of_memory_;  // These wait until the webhooks are read again.
   Clock::time_point read_at_{}, saved_at_{};
   std::size_t shared_under_way_ = 0;
   bool wants_another_round_ = false;

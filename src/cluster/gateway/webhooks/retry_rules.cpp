@@ -67,8 +67,8 @@ bool is_receiver_down(const store::WebhookProgress& progress) {
   return progress.failures_in_a_row >= kFailuresOfReceiverDown;
 }
 
-bool would_end_outage(const store::WebhookProgress& progress, base::Time now) {
-  return is_receiver_down(progress) &&
+bool would_end_outage(const store::WebhookProgress& progress, bool is_first_try, base::Time now) {
+  return (is_receiver_down(progress) || !is_first_try) &&
          std::chrono::abs(now - progress.last_delivered_at.value_or(base::Time())) >= kMinOutage;
 }
 

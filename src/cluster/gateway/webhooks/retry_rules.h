@@ -25,8 +25,8 @@ void note_answer(store::WebhookProgress& progress, const io::curl::Poster::Answe
 
 // Returns whether the receiver has been unavailable for several new tasks, and for all since.
 bool is_receiver_down(const store::WebhookProgress& progress);
-// Returns whether a delivery that succeeds now ends an outage, so that all retries should be due.
-bool would_end_outage(const store::WebhookProgress& progress, base::Time now);
+// Returns whether a delivery that succeeds now ends an outage, so that all retries should follow.
+bool would_end_outage(const store::WebhookProgress& progress, bool is_first_try, base::Time now);
 // Returns whether a retry should be sent before its time.
 bool is_probe_due(const store::WebhookProgress& progress, base::Time now);
 // Returns false while the webhook is disabled or pauses.

@@ -113,6 +113,7 @@ constexpr PgQuery kWantedCircuits{
     "SELECT " ZKP_CIRCUIT_COLUMNS
     " FROM circuits c WHERE NOT ready AND failure = '' AND (SELECT min(t.circuit_id) FROM tasks t "
     "WHERE t.status = 'pending' AND t.circuit_id BETWEEN c.id AND c.id) IS NOT NULL "
+    "AND id <> ALL (ARRAY(SELECT circuit_id FROM tasks WHERE status IN ('assigned', 'running'))) "
     "ORDER BY id COLLATE \"C\""};
 constexpr PgQuery kPublishCircuit{
     "publish_circuit", "SELECT publish_circuit($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)"};
@@ -347,7 +348,7 @@ class PostgresCircuits final : public CircuitStore {
     const Params params =
         with_entry(Params().text(discard.circuit.to_string()), discard.audit_entry());
     ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kDiscardKey, params));
-    ZKP_CHECK(discard.check(!rows.is_null(0, 0), rows.unsigned_number(0, 0)));
+    if (!rows.flag(0, 0)) return discard.not_found();
     database_.announce({kCircuitChanged});
     return {};
   }

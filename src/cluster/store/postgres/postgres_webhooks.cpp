@@ -38,7 +38,9 @@ constexpr PgQuery kResumeWebhook{
                              "known_restore = note_restore()",
                              "",
                              ", hastened AS (UPDATE webhook_retries SET due_at = $3 "
-                             "WHERE webhook_id = (SELECT id FROM changed) AND due_at > $3)")};
+                             "WHERE webhook_id = (SELECT id FROM changed) AND task_id IN (SELECT "
+                             "task_id FROM webhook_retries "
+                             "WHERE webhook_id = $2 AND due_at > $3 ORDER BY due_at LIMIT $6))")};
 #undef LOGGED
 
 #define RETRIES(condition)                                                                  \
@@ -50,7 +52,7 @@ constexpr PgQuery kDueRetries{"due_retries", RETRIES("due_at <= $2") " UNION ALL
 constexpr PgQuery kUpdateWebhooks{
     "update_webhooks",
     "SELECT update_webhooks($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, "
-    "$16, $17::text[]::uuid[], $18, $19)"};
+    "$16::text[]::uuid[], $17, $18)"};
 
 Params params_of(const char* verb, const WebhookChange& change) {
   Params params;
@@ -71,8 +73,12 @@ class PostgresWebhooks final : public WebhookStore {
     params.text(webhook.secret.seed).text(webhook.secret.key_check).time(webhook.secret.made_at);
     params.count(webhook.progress.position).count(kMaxWebhooksOfProject);
     params.text(author.name).text(text_of_creation(webhook));
-    ZKP_TRY(const Rows rows, run_separately(database_.pool, kAddWebhook, params));
-    return rows.empty() ? too_many_webhooks() : base::Status();
+    // Only a second statement sees what a concurrent repetition of this call has added.
+    for (int tries = 0; tries < 2; ++tries) {
+      ZKP_TRY(const Rows rows, run_separately(database_.pool, kAddWebhook, params));
+      if (!rows.empty()) return {};
+    }
+    return too_many_webhooks();
   }
   base::Result<std::vector<Webhook>> list(const std::optional<ProjectId>& project) override {
     // Every gateway asks each second, which must cost next to nothing without webhooks.
@@ -93,7 +99,7 @@ class PostgresWebhooks final : public WebhookStore {
         params.text(secret.seed).text(secret.key_check).time(secret.made_at).count(kSeedTagBytes));
   }
   base::Status resume(const WebhookChange& change) override {
-    return write(kResumeWebhook, params_of("resumed", change));
+    return write(kResumeWebhook, params_of("resumed", change).count(kMaxResumedRetries));
   }
 
   base::Result<std::vector<Retry>> due_retries(const std::string& id, const Due& due) override {
@@ -109,7 +115,7 @@ class PostgresWebhooks final : public WebhookStore {
       row.count(to.position).count(to.retries).count(to.delivered).count(to.expired);
       row.count(to.failures_in_a_row).flag(to.is_failing).flag(to.is_disabled);
       row.time(to.paused_until).time(to.last_delivered_at).time(to.last_error_at);
-      row.text(to.last_error).time(update.all_due_at);
+      row.text(to.last_error);
       const auto row_of = [&](const TaskId& task) -> Params& {
         return retries.emplace_back().text(update.id).text(task.to_string());
       };
@@ -120,7 +126,7 @@ class PostgresWebhooks final : public WebhookStore {
     using enum Params::Type;
     Params params;
     params.columns(webhooks, {text, bigint, text, bigint, bigint, bigint, bigint, bigint, boolean,
-                              boolean, timestamptz, timestamptz, timestamptz, text, timestamptz});
+                              boolean, timestamptz, timestamptz, timestamptz, text});
     params.columns(retries, {text, text, bigint, timestamptz});
     ZKP_TRY(const Rows rows, run_separately(database_.pool, kUpdateWebhooks, params));
     std::set<std::string> applied;

@@ -421,11 +421,13 @@ class SqliteCircuits final : public CircuitStore {
     });
   }
   base::Result<std::vector<Circuit>> wanted_circuits() override {
-    return database_.all<Circuit>(read_circuit,
-                                  "SELECT " ZKP_CIRCUIT_COLUMNS
-                                  " FROM circuits c WHERE ready = 0 AND failure = '' AND EXISTS "
-                                  "(SELECT 1 FROM tasks t WHERE t.circuit_id = c.id "
-                                  "AND t.status = 'pending') ORDER BY id");
+    return database_.all<Circuit>(
+        read_circuit,
+        "SELECT " ZKP_CIRCUIT_COLUMNS
+        " FROM circuits c WHERE ready = 0 AND failure = '' AND EXISTS "
+        "(SELECT 1 FROM tasks t WHERE t.circuit_id = c.id "
+        "AND t.status = 'pending') AND NOT EXISTS (SELECT 1 FROM tasks t "
+        "WHERE t.status IN ('assigned', 'running') AND +t.circuit_id = c.id) ORDER BY id");
   }
   base::Result<Circuit> publish_circuit(Term term, const Circuit& circuit) override {
     const CircuitName name = circuit.id.name();
@@ -451,10 +453,11 @@ class SqliteCircuits final : public CircuitStore {
       const std::string id = discard.circuit.to_string();
       ZKP_TRY(const auto found,
               c.number("SELECT 1 FROM circuits WHERE id = ? AND project = ''", id));
-      ZKP_TRY(const auto in_flight, c.number("SELECT count(*) FROM tasks WHERE status IN "
-                                             "('assigned', 'running') AND circuit_id = ?",
-                                             id));
-      ZKP_CHECK(discard.check(found > 0, in_flight));
+      if (found == 0) return discard.not_found();
+      ZKP_CHECK(c.run(
+          "INSERT OR IGNORE INTO revoked_keys SELECT '', key_digest, verification_key_json, ?2 "
+          "FROM circuits WHERE id = ?1 AND ready",
+          id, discard.at));
       ZKP_CHECK(
           c.run("UPDATE circuits SET ready = 0, failure = '', key_digest = '', "
                 "verification_key_json = '' WHERE id = ? AND ready",

@@ -11,11 +11,6 @@ base::Status log_if_changed(DbConnection& connection, const char* verb,
                                  text_of_webhook_change(verb, change)});
 }
 
-base::Status make_all_due(DbConnection& c, const std::string& id, base::Time time) {
-  return c.run("UPDATE webhook_retries SET due_at = ?2 WHERE webhook_id = ?1 AND due_at > ?2", id,
-               time);
-}
-
 base::Result<Outcome> apply_update(DbConnection& c, const WebhookUpdate& update) {
   const WebhookProgress& to = update.progress;
   ZKP_CHECK(c.run("UPDATE webhooks SET revision = revision + 1, (holder, " ZKP_PROGRESS_COLUMNS
@@ -33,7 +28,6 @@ base::Result<Outcome> apply_update(DbConnection& c, const WebhookUpdate& update)
     ZKP_CHECK(c.run("DELETE FROM webhook_retries WHERE webhook_id = ? AND task_id = ?", update.id,
                     done.to_string()));
   }
-  if (update.all_due_at) ZKP_CHECK(make_all_due(c, update.id, *update.all_due_at));
   return Outcome::applied;
 }
 
@@ -92,7 +86,11 @@ class SqliteWebhooks final : public WebhookStore {
                 change.project, change.id));
       if (!c.changed()) return {};
       ZKP_CHECK(log_if_changed(c, "resumed", change));
-      return make_all_due(c, change.id, change.now);
+      return c.run(
+          "UPDATE webhook_retries SET due_at = ?2 WHERE webhook_id = ?1 AND task_id IN "
+          "(SELECT task_id FROM webhook_retries WHERE webhook_id = ?1 AND due_at > ?2 ORDER BY "
+          "due_at LIMIT ?3)",
+          change.id, change.now, kMaxResumedRetries);
     });
   }
 

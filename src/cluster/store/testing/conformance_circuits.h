@@ -64,20 +64,21 @@ TEST_P(StoreConformance, PublishStoresTheCircuit) {
             ErrorCode::not_found);
 }
 
-TEST_P(StoreConformance, AKeyIsDiscardedOnlyWhileNoTaskIsInFlight) {
+TEST_P(StoreConformance, ADiscardedKeyIsReplacedOnceNoTaskIsInFlight) {
   CircuitStore& circuits = store_->circuits();
   const KeyDiscard discard{{"test/1"}, kAnn, now_};
   EXPECT_EQ(code_of(circuits.discard_key(discard)), ErrorCode::not_found);
   const TaskId running = running_task();
   submit();
-  EXPECT_EQ(code_of(circuits.discard_key(discard)), ErrorCode::conflict);
-  EXPECT_TRUE(ok(circuits.find_circuit({"test/1"})).ready);
-  cancel(running);
   for (int i = 0; i < 2; ++i) ok(circuits.discard_key(discard));
+  EXPECT_THAT(ok(circuits.wanted_circuits()), IsEmpty());
+  cancel(running);
   EXPECT_THAT(names_of(ok(circuits.wanted_circuits())), ElementsAre("test/1"));
+  EXPECT_TRUE(ok(circuits.standing_of({{}, "sha256:key"})).is_revoked);
   EXPECT_THAT(claim(), IsEmpty());
-  EXPECT_EQ(ok(circuits.publish_circuit(kTerm, circuit("test/1", "sha256:b"))).key_digest,
-            "sha256:b");
+  Circuit next = circuit("test/1", "sha256:b");
+  next.verification_key_json = "{\"next\": 1}";
+  EXPECT_EQ(ok(circuits.publish_circuit(kTerm, next)).key_digest, "sha256:b");
   EXPECT_EQ(claim().size(), 1U);
   EXPECT_EQ(ok(store_->accounts().audit_log({})).size(), 1U);
 }

@@ -71,7 +71,7 @@ TEST_P(StoreConformance, OnlyTheLatestRevisionOfAWebhookCanBeUpdated) {
     return ok(webhooks.update({update})).contains(update.id);
   };
   EXPECT_TRUE(applies({"one", 0, "a", progress, {misplaced, later, due}}));
-  EXPECT_FALSE(applies({"one", 0, "b", {}, {{later.task, 0, now_}}, {due.task}, now_}));
+  EXPECT_FALSE(applies({"one", 0, "b", {}, {{later.task, 0, now_}}, {due.task}}));
   Webhook stored = ok(webhooks.list({})).at(0);
   EXPECT_EQ(stored.progress, progress);
   EXPECT_EQ(stored.holder, "a");
@@ -97,7 +97,7 @@ TEST_P(StoreConformance, UpdatesOfManyWebhooksApplySeparately) {
   WebhookStore& webhooks = store_->webhooks();
   const Retry later{submission().id, 1, now_ + hours(1)};
   for (const char* id : {"a", "b", "c"}) ok(webhooks.add(webhook_named(id, now_), kAnn));
-  EXPECT_THAT(ok(webhooks.update({{"c", 0, "x", {.delivered = 3}, {later}, {}, now_},
+  EXPECT_THAT(ok(webhooks.update({{"c", 0, "x", {.delivered = 3}, {later}},
                                   {"gone", 0, "x", {}, {later}},
                                   {"b", 7, "x", {.delivered = 2}, {later}},
                                   {"a", 0, "y", {.delivered = 1}, {later}}})),
@@ -107,7 +107,7 @@ TEST_P(StoreConformance, UpdatesOfManyWebhooksApplySeparately) {
             std::tuple("y", 1U, later.due_at));
   EXPECT_EQ(stored[1], webhook_named("b", now_));
   EXPECT_EQ(std::tuple(stored[2].holder, stored[2].progress.delivered, stored[2].first_retry_at),
-            std::tuple("x", 3U, now_));
+            std::tuple("x", 3U, later.due_at));
 }
 
 TEST_P(StoreConformance, SeveralStreamsAreReadAtOnce) {
