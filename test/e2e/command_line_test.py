@@ -132,7 +132,7 @@ def helps(name, *words):
     text = run(program(name), *words, "--help")
     yield (name, *words), text
     for section in re.findall(r"(?m)^(?!Arguments|Options|Examples)\S.*:\n((?:  .*\n)+)", text):
-        for word in re.findall(r"(?m)^  (\w+)  ", section):
+        for word in re.findall(r"(?m)^  (\w[\w-]*)  ", section):
             yield from helps(name, *words, word)
 
 
