@@ -54,7 +54,8 @@ store::WebhookUpdate WebhookBacklog::update(const std::string& holder) {
 bool WebhookBacklog::may_send_now() const { return may_send(webhook_.progress, clock_.now()); }
 
 bool WebhookBacklog::is_idle() const {
-  return under_way_.empty() && (open_.empty() || !may_send_now()) && !wanted_place();
+  const bool has_tasks = !open_.empty() || early_failures_left_ > 0;
+  return under_way_.empty() && (!has_tasks || !may_send_now()) && !wanted_place();
 }
 
 std::optional<store::StreamPlace> WebhookBacklog::wanted_place() const {
