@@ -24,7 +24,7 @@ const PROBLEM_CODES = ["webhook_failing", "webhook_stopped"];
 async function askForSecret({ state, redraw, refresh }, path, body) {
   state.withSecret = state.problem = null;
   try {
-    state.withSecret = await call("POST", path, { body });
+    state.withSecret = await call("POST", path, { json: JSON.stringify(body) });
   } catch (problem) {
     state.problem = /** @type {State["problem"]} */ (problem);
   }
