@@ -39,9 +39,8 @@ class GrowingPool {
     if (open_calls <= added_.size() + 1 || added_.size() + 1 == max_threads_) return;
     try {
       added_.emplace_back([this] { pool_.attach(); });
-    } catch (
-        const std::
-            system_error&) {  // NOLINT(bugprone-empty-catch): the other threads serve the call.
+    } catch (const std::system_error&) {
+      return;  // The other threads serve the call.
     }
   }
   void stop() {

@@ -110,9 +110,8 @@ class FairPool::Threads {
     try {
       threads_.emplace_back([this, lane] { serve(lane); });
       ++queue.threads;
-    } catch (
-        const std::
-            system_error&) {  // NOLINT(bugprone-empty-catch): the lane's other threads serve the call.
+    } catch (const std::system_error&) {
+      return;  // The lane's other threads serve the call.
     }
   }
 
