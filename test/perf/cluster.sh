@@ -35,8 +35,8 @@ make_circuit() { # DEPTH
   "$zkp" groth16 setup "$work/path/path.r1cs" "$work/path/path.zkey" >/dev/null 2>&1
   jq -c '{circuit_type: "path", inputs: .}' "$work/path/input.json" >"$work/request"
 }
-prove() { # RUNS: prints the median time of a witness with its proof
-  "$zkp" bench timing "$work"/path/{path.zkey,path_js/path.wasm,input.json} --threads 1 --runs "$1" --json | jq '.seconds[0]'
+prove() { # RUNS: prints the mean time of a witness with its proof. A median would leave out the pauses that the cluster's rate includes.
+  "$zkp" bench timing "$work"/path/{path.zkey,path_js/path.wasm,input.json} --threads 1 --runs "$1" --json | jq '.mean_seconds[0]'
 }
 record() { jq -nc --arg figure "$1" "{\$figure, value: ($2)}" >>"$work/figures"; }
 

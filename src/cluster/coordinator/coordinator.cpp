@@ -150,9 +150,14 @@ class RunningCoordinator final : public Coordinator,
           done);
     });
   }
-  // Ends the worker's quarantine. It does not undo drain_worker().
+  // Ends the worker's quarantine, and forgets its faults. It does not undo drain_worker().
   void release_worker(const std::string& id, Done done) override {
     loop_->post([this, worker = WorkerId{id}, done = std::move(done)] {
+      if (scheduler_ && scheduler_->knows(worker) &&
+          !scheduler_->worker_records().contains(worker)) {
+        feed(scheduler::ReleaseRequested{worker});  // It is stopped, perhaps for its repair.
+        return done({});
+      }
       change_worker(
           worker,
           [](auto& record) {

@@ -298,6 +298,24 @@ TEST_F(LeadershipTest, AWorkerThatIsReleasedFromQuarantineGetsWorkAgain) {
   next_assignment(worker);
 }
 
+TEST_F(LeadershipTest, AWorkerCanBeReleasedWhileItIsStopped) {
+  CoordinatorOptions options;
+  options.scheduler.heartbeat = milliseconds(20);
+  const auto coordinator = start(options);
+  consensus_.lead(1);
+  const WorkerPtr worker = connect_worker(*coordinator, "worker-1");
+  worker->next(v1::Instruction::kWelcome);
+  ASSERT_TRUE(base::eventually([&] { return coordinator->cluster().worker_counts.dead == 1; }));
+  const auto release = [&](const std::string& id) {
+    std::promise<base::Status> released;
+    coordinator->administration().release_worker(
+        id, [&](base::Status status) { released.set_value(std::move(status)); });
+    return released.get_future().get();
+  };
+  EXPECT_TRUE(release("worker-1").ok());
+  EXPECT_EQ(release("worker-2").error().code, ErrorCode::not_found);
+}
+
 TEST_F(LeadershipTest, AReplicatedDrainIsNotUndoneBeforeTheSchedulerGetsIt) {
   CoordinatorOptions options;
   options.scheduler.heartbeat = milliseconds(20);

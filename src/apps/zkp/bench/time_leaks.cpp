@@ -62,16 +62,18 @@ const char* verdict_on(std::optional<double> t, double ratio_of_medians) {
 }
 
 cli::Json compare_times(std::vector<SortedTimes> times) {
-  std::vector<double> medians, spreads;
+  std::vector<double> medians, means, spreads;
   std::optional<double> t;
   for (std::size_t i = 0; i < times.size(); ++i) {
     std::ranges::sort(times[i]);
     medians.push_back(quantile_of(times[i], 0.5));
+    means.push_back(std::reduce(times[i].begin(), times[i].end()) / double(times[i].size()));
     spreads.push_back((quantile_of(times[i], 0.75) - quantile_of(times[i], 0.25)) / medians[i]);
     for (std::size_t j = 0; j < i; ++j) t = std::max(t, largest_t(times[i], times[j]));
   }
   const double ratio = std::ranges::max(medians) / std::ranges::min(medians);
   return {{"seconds", medians},
+          {"mean_seconds", means},
           {"interquartile_spread", std::ranges::max(spreads)},
           {"slowest_to_fastest", ratio},
           {"t", t ? cli::Json(*t) : cli::Json()},

@@ -105,6 +105,8 @@ class Scheduler {
   [[nodiscard]] bool hears(const WorkerId& worker) const;
   // Returns what the next leader must know about the workers.
   [[nodiscard]] WorkerRecords worker_records() const { return workers_.records(); }
+  // Returns whether it remembers the worker. That includes dead workers, which have no record.
+  [[nodiscard]] bool knows(const WorkerId& worker) { return workers_.find(worker) != nullptr; }
   [[nodiscard]] std::size_t in_flight_count() const { return flights_.size(); }
 
  private:
