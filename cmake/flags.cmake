@@ -30,7 +30,7 @@ endif()
 add_compile_options(-fno-tree-slp-vectorize)
 # For code that does not calculate: nearly all outside the prover, and these modules.
 set(ZKP_QUICK -O1)
-set(ZKP_QUICK_MODULES prover/engine prover/systems/groth16/system prover/tools prover/tools/audit prover/tools/chains prover/tools/explain
+set(ZKP_QUICK_MODULES prover/engine prover/systems/groth16/system prover/tools prover/tools/audit prover/tools/chains prover/tools/check prover/tools/explain
   prover/tools/explain/sources prover/tools/per_curve prover/tools/setups prover/tools/solidity cluster/proofs/checking
   cluster/proofs/proving)
 

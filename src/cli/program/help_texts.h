@@ -47,6 +47,7 @@ zkp powersoftau import response pot14_0001.ptau response pot14_0002.ptau --name 
 zkp powersoftau export json pot14_final.ptau pot14.json
 zkp powersoftau truncate pot14_final.ptau --prefix small_
 zkp powersoftau convert pot14_old.ptau pot14_new.ptau
+zkp r1cs check vote.r1cs --inputs input.json --output evidence
 zkp r1cs info vote.r1cs
 zkp r1cs print vote.r1cs vote.sym
 zkp r1cs export json vote.r1cs vote.r1cs.json

@@ -4,6 +4,7 @@
 #   setups         how each proof system makes its keys     solidity   verifier contracts
 #   audit          the checks of `zkp audit`                explain    why a witness is wrong
 #   bench          the measurements of `zkp bench`          per_curve  puts these together for one curve
+#   check          `zkp r1cs check`: missing constraints
 #   constant_time  the tests with which Valgrind finds branches and addresses that depend on secrets
 zkp_module(prover/tools/chains PER_CURVE DEPS prover/engine)
 set_source_files_properties(chains/encoder_for.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # WebAssembly replaces it
@@ -24,7 +25,19 @@ zkp_module(prover/tools/setups PER_CURVE DEPS prover/tools/trusted_setup/groth16
 zkp_module(prover/tools/explain PER_CURVE DEPS prover/tools)
 zkp_module(prover/tools/audit PER_CURVE EACH_CURVE changed_sections_test
   DEPS prover/tools/setups prover/tools/solidity TEST_DEPS prover/tools/trusted_setup/powers)
-zkp_module(prover/tools/per_curve PER_CURVE DEPS prover/tools/audit prover/tools/trusted_setup/powers prover/tools/explain)
+zkp_module(prover/tools/check/analysis PER_CURVE DEPS prover/circom/constraints)
+if(ZKP_TESTS AND ZKP_NETWORK)  # The analysis once more, for a tiny field whose header takes the place of the real one.
+  file(GLOB sources CONFIGURE_DEPENDS check/analysis/*.cpp check/analysis/toy/*.cpp ../circom/constraints/*.cpp)
+  list(FILTER sources EXCLUDE REGEX "/constraints/.*_test\\.cpp$")
+  add_executable(prover_tools_check_toy_test ${sources})
+  target_include_directories(prover_tools_check_toy_test BEFORE PRIVATE check/analysis/toy)
+  target_compile_definitions(prover_tools_check_toy_test PRIVATE ZKP_CURVE=toy)
+  target_compile_options(prover_tools_check_toy_test PRIVATE -O1)
+  target_link_libraries(prover_tools_check_toy_test PRIVATE zkp_prover GTest::gtest_main)
+  zkp_register_tests(prover_tools_check_toy_test prover/tools/check/analysis/toy)
+endif()
+zkp_module(prover/tools/check PER_CURVE DEPS prover/tools/check/analysis prover/tools/explain)
+zkp_module(prover/tools/per_curve PER_CURVE DEPS prover/tools/audit prover/tools/check prover/tools/trusted_setup/powers prover/tools/explain)
 if(ZKP_NETWORK)
   zkp_module(prover/tools/constant_time PER_CURVE EACH_CURVE blinding_test secrets_test DEPS prover/tools/trusted_setup/groth16)
   zkp_module(prover/tools/bench PER_CURVE DEPS prover/tools/trusted_setup/groth16)

@@ -6,6 +6,7 @@
 #include "prover/circom/formats/generic/r1cs_header.h"
 #include "prover/engine/curve.h"
 #include "prover/tools/audit_report.h"
+#include "prover/tools/circuit_report.h"
 #include "prover/tools/key_setup.h"
 #include "prover/tools/powers_of_tau.h"
 #include "prover/tools/witness_tools.h"
@@ -36,6 +37,9 @@ class CurveTools {
   // Checks whether the files of a circuit are safe to ship. See audit::audit().
   virtual base::Result<audit::Report> audit(const audit::AuditedFiles& files,
                                             audit::AuditOptions options, const Job& job) const = 0;
+  // Looks for faults in a circuit. See check::check_circuit().
+  virtual base::Result<check::CircuitReport> check_circuit(const check::CheckedCircuit& files,
+                                                    const Job& job) const = 0;
   virtual base::Result<std::string> find_unused_outputs(base::ByteView mapped_r1cs) const = 0;
 
   // These are the functions of the same names in systems/groth16/formats.

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "apps/zkp/shared/audit_output.h"
+#include "apps/zkp/shared/circuit_check.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/files_to_verify.h"
@@ -22,6 +23,7 @@ namespace solidity = prover::tools::solidity;
 
 struct AuditArguments {
   std::vector<std::string> paths;
+  std::string accepted;
   bool strict = false, trust_powers = false;
 };
 
@@ -140,6 +142,13 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
       tools_of(curve_to_audit(files))
           .audit(files, {.trusts_powers = arguments.trust_powers, .is_strict = arguments.strict},
                  watched_job(environment, progress)));
+  if (files.r1cs) {
+    const FilesToCheck circuit{.r1cs = files.r1cs->name,
+                               .sym = files.sym ? files.sym->name : "",
+                               .accepted = arguments.accepted};
+    ZKP_CHECK(
+        audit_circuit(circuit, files.r1cs->bytes, watched_job(environment, progress), report));
+  }
   for (const std::string& path : of_other_provers) {
     if (!files.zkeys.empty()) break;
     report.not_checked.push_back(
@@ -155,7 +164,8 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
 void add_audit_command(CLI::App& app, cli::Chosen& chosen) {
   cli::add_command<AuditArguments>(
       app, chosen, "audit",
-      "Look for known flaws in keys and verifiers; exit status 1 if there are any, and 2 if a file "
+      "Look for known flaws in circuits, keys and verifiers; exit status 1 if there are any, and 2 "
+      "if a file "
       "cannot be read",
       [](CLI::App& command, AuditArguments& arguments) {
         command
@@ -167,6 +177,7 @@ void add_audit_command(CLI::App& app, cli::Chosen& chosen) {
         command.add_flag("--strict", arguments.strict,
                          "Also fail because of a warning, a missing file, or a contract that zkp "
                          "did not export");
+        add_accepted_option(command, arguments.accepted);
         command.add_flag("--trust-ptau", arguments.trust_powers,
                          "Do not verify the powers of tau, which takes long for a large file");
       },

@@ -6,6 +6,7 @@
 
 #include "apps/zkp/shared/audit_output.h"
 #include "apps/zkp/shared/ceremony.h"
+#include "apps/zkp/shared/circuit_check.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/key_warnings.h"
@@ -57,7 +58,7 @@ void declare_leniency(CLI::App& command, bool& trusts_powers, bool& allows_insec
 }
 
 struct InitArguments {
-  std::string folder, ptau, title, description, curve = "bn128";
+  std::string folder, ptau, accepted, title, description, curve = "bn128";
   std::vector<std::string> circuits, keys;
   unsigned power = 0;
   bool trusts_powers = false, allows_insecure = false;
@@ -79,7 +80,10 @@ base::Status create_ceremony(const ceremony::CeremonyPlan& plan, const InitArgum
   ZKP_CHECK(ceremony::check_plan(plan, arguments.folder));
   cli::ProgressLine progress("init");
   const prover::Job job = watched_job(environment, progress);
-  ZKP_TRY(const auto report, ceremony::audit_plan(plan, arguments.trusts_powers, job));
+  ZKP_TRY(auto report, ceremony::audit_plan(plan, arguments.trusts_powers, job));
+  for (const auto& [name, r1cs] : plan.circuits)
+    ZKP_CHECK(audit_circuit({.r1cs = r1cs.name, .accepted = arguments.accepted}, r1cs.bytes, job,
+                            report));
   progress.end();
   for (const auto& finding : report.findings) {
     if (finding.severity == tools::audit::Severity::error && !arguments.allows_insecure) {
@@ -412,6 +416,7 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
                            "Shown to contributors; by default, the folder's name");
         command.add_option("--description", arguments.description,
                            "Published: where the sources are, and how to compile them");
+        add_accepted_option(command, arguments.accepted);
         declare_leniency(command, arguments.trusts_powers, arguments.allows_insecure);
       },
       init);

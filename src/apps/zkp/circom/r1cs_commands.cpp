@@ -97,6 +97,7 @@ base::Status export_constraints(const R1csArguments& arguments,
 
 void add_r1cs_commands(CLI::App& app, cli::Chosen& chosen) {
   CLI::App* group = cli::add_command_group(app, "r1cs", "Constraint systems (.r1cs)");
+  add_circuit_check_command(*group, chosen);
   cli::add_command<R1csArguments>(
       *group, chosen, "info", "Print the number of wires, constraints and signals",
       [](CLI::App& command, R1csArguments& arguments) {

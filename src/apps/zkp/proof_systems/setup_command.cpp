@@ -3,6 +3,7 @@
 #include <bit>
 
 #include "apps/zkp/shared/ceremony.h"
+#include "apps/zkp/shared/circuit_check.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/key_warnings.h"
@@ -44,13 +45,6 @@ std::string sizes_text(const std::string& zkey, const prover::circom::R1csHeader
                      r1cs.wire_count, r1cs.public_count());
 }
 
-// The key is right for its constraints, and an optimiser can free an output of a sound circuit, so
-// this is no error. REQUIRES: A setup has read the file.
-void warn_of_unused_outputs(const std::string& path, const R1csFile& r1cs) {
-  const auto found = r1cs.tools.find_unused_outputs(r1cs.bytes());
-  if (found.ok() && !found->empty()) cli::warn({path, *found});
-}
-
 base::Status set_up_for_development(const SetupArguments& arguments, const std::string& zkey,
                                     const cli::Environment& environment) {
   ZKP_TRY(auto out,
@@ -63,7 +57,7 @@ base::Status set_up_for_development(const SetupArguments& arguments, const std::
                                            r1cs.bytes(), watched_job(environment, progress))));
   ZKP_CHECK(out.save({key}));
   progress.end();
-  warn_of_unused_outputs(arguments.r1cs, r1cs);
+  warn_of_circuit(arguments.r1cs, r1cs, environment);
   cli::say(out.messages(), {sizes_text(zkey, r1cs.header)});
   cli::say_warning(
       "zkp: ",
@@ -160,7 +154,7 @@ base::Status set_up(const SetupArguments& arguments, const cli::Environment& env
   ZKP_TRY(const tools::SetupResult result, std::move(saved));
 
   base::MappedFile::evict(ptau.bytes());
-  warn_of_unused_outputs(arguments.r1cs, r1cs);
+  warn_of_circuit(arguments.r1cs, r1cs, environment);
   if (!arguments.has_ceremony) {
     warn_of(zkey, flaws_of(zkey, {.verification_key_json = result.verification_key_json,
                                   .ptau = ptau.bytes()}));

@@ -16,6 +16,7 @@ void add_key_exchange_commands(CLI::App& zkey, cli::Chosen& chosen);
 void add_prepare_command(CLI::App& zkey, cli::Chosen& chosen);
 void add_powersoftau_commands(CLI::App& app, cli::Chosen& chosen);
 void add_r1cs_commands(CLI::App& app, cli::Chosen& chosen);
+void add_circuit_check_command(CLI::App& r1cs, cli::Chosen& chosen);
 void add_file_commands(CLI::App& app, cli::Chosen& chosen);
 void add_audit_command(CLI::App& app, cli::Chosen& chosen);
 void add_export_command(CLI::App& app, cli::Chosen& chosen);

@@ -1,12 +1,10 @@
 // The proof begins with the constraints that make a wire a bit by themselves. It then looks at each
-// constraint once all of its wires but one have a range, and tries to solve it for that wire.
+// constraint once all of its wires but one have an interval, and tries to solve it for that wire. If
+// an interval becomes narrower, its constraints are looked at again.
 #include "prover/circom/constraints/wire_ranges.h"
 
 #include <algorithm>
-#include <numeric>
-#include <optional>
-
-#include "base/heap_sort.h"
+#include <deque>
 
 namespace zkp::prover::circom::inline ZKP_CURVE {
 namespace {
@@ -17,16 +15,6 @@ using Combination = std::span<const Term>;
 struct Constraint {
   Combination a, b, c;
 };
-
-// All integers here are within these bounds, so that their products cannot overflow.
-constexpr std::int64_t kMaxInteger = 1 << 24;
-
-std::optional<std::int64_t> integer_of(const Fr& value) {
-  constexpr Fr kShift = Fr::from_u64(kMaxInteger);
-  const math::Uint256 shifted = (value + kShift).to_standard();
-  if (!math::less_than(shifted, {2 * kMaxInteger})) return std::nullopt;
-  return static_cast<std::int64_t>(shifted[0]) - kMaxInteger;
-}
 
 Fr coefficient_of(std::uint32_t wire, Combination terms) {
   Fr sum;
@@ -53,83 +41,76 @@ Fr quick_inverse(const Fr& value) { return value.squared().is_one() ? value : va
 
 class RangeProver {
  public:
-  explicit RangeProver(const ConstraintSystem& system)
+  RangeProver(const ConstraintSystem& system, const Incidence& incidence)
       : system_(system),
+        incidence_(incidence),
         ranges_(system.wire_count),
         reasons_(system.wire_count, kNoRow),
+        changes_(system.wire_count),
         unknown_counts_(system.constraint_count()),
-        starts_(std::size_t{system.wire_count} + 1) {
-    ranges_[0] = {1, 1};
+        is_queued_(system.constraint_count()) {
+    ranges_[0] = FieldInterval::point(Fr::one());
     for (std::uint32_t row = 0; row < unknown_counts_.size(); ++row) {
-      for (const std::uint32_t wire : wires_of(row)) {
-        ++starts_[wire];
-        ++unknown_counts_[row];
-      }
-      if (unknown_counts_[row] == 1) queue_.push_back(row);
-    }
-    std::partial_sum(starts_.begin(), starts_.end(), starts_.begin());
-    rows_.resize(starts_.back());
-    for (auto row = static_cast<std::uint32_t>(unknown_counts_.size()); row-- > 0;) {
-      for (const std::uint32_t wire : wires_of(row)) rows_[--starts_[wire]] = row;
+      unknown_counts_[row] = static_cast<std::uint32_t>(incidence.wires_of(row).size());
+      enqueue(row);
     }
   }
 
-  WireRanges run(const std::stop_token& stop) && {
+  std::vector<FieldInterval> run(const std::stop_token& stop) && {
     for (std::uint32_t row = 0; row < unknown_counts_.size(); ++row) {
       const auto [a, b, c] = constraint(row);
       if (!c.empty()) continue;
       find_test_for_zero(a, b);
       find_test_for_zero(b, a);
     }
-    for (std::size_t next = 0; next < queue_.size() && !stop.stop_requested(); ++next) {
-      const std::uint32_t row = queue_[next];
-      if (unknown_counts_[row] != 1) continue;
-      std::vector<std::uint32_t> known = wires_of(row);
-      const auto place =
-          std::ranges::find_if(known, [&](auto i) { return !ranges_[i].is_known(); });
-      const std::uint32_t wire = *place;
-      known.erase(place);
-      learn(wire, solve(constraint(row), wire, known), row);
+    for (; !queue_.empty() && !stop.stop_requested(); queue_.pop_front()) {
+      const std::uint32_t row = queue_.front();
+      examine(row);
+      is_queued_[row] = false;
     }
     return std::move(ranges_);
   }
 
  private:
   static constexpr std::uint32_t kNoRow = ~std::uint32_t{0};
-  static constexpr std::size_t kMaxCases = 32, kMaxTermsOfCases = 32;
-  struct Interval {
-    std::int64_t min = 0, max = 0;
-  };
+  static constexpr std::size_t kMaxCases = 32, kMaxTermsOfCases = 32, kMaxChanges = 6;
 
   [[nodiscard]] Constraint constraint(std::uint32_t row) const {
     return {system_.a.row(row), system_.b.row(row), system_.c.row(row)};
-  }
-  [[nodiscard]] std::span<const std::uint32_t> rows_of(std::uint32_t wire) const {
-    return std::span(rows_).subspan(starts_[wire], starts_[wire + 1] - starts_[wire]);
-  }
-  // Returns the sorted wires of a row, without repetitions and without wire 0.
-  [[nodiscard]] std::vector<std::uint32_t> wires_of(std::uint32_t row) const {
-    const auto [a, b, c] = constraint(row);
-    std::vector<std::uint32_t> wires;
-    for (const Combination terms : {a, b, c}) {
-      for (const Term& term : terms) {
-        if (term.wire != 0) wires.push_back(term.wire);
-      }
-    }
-    base::heap_sort(wires);
-    wires.erase(std::unique(wires.begin(), wires.end()), wires.end());
-    return wires;
   }
   static bool is_short(const Constraint& row) {
     return row.a.size() + row.b.size() + row.c.size() <= kMaxTermsOfCases;
   }
 
-  void learn(std::uint32_t wire, const ValueRange& range, std::uint32_t reason) {
-    if (!range.is_known() || ranges_[wire].is_known()) return;
-    ranges_[wire] = range;
+  void enqueue(std::uint32_t row) {
+    if (unknown_counts_[row] > 1 || is_queued_[row]) return;
+    is_queued_[row] = true;
+    queue_.push_back(row);
+  }
+
+  void learn(std::uint32_t wire, const FieldInterval& range, std::uint32_t reason) {
+    const FieldInterval narrower = intersection(ranges_[wire], range);
+    if (!(narrower.spread < ranges_[wire].spread) || changes_[wire] == kMaxChanges) return;
+    const bool is_first = changes_[wire]++ == 0;
+    ranges_[wire] = narrower;
     reasons_[wire] = reason;
-    for (const std::uint32_t row : rows_of(wire)) {
-      if (--unknown_counts_[row] == 1) queue_.push_back(row);
+    for (const std::uint32_t row : incidence_.rows_of(wire)) {
+      if (is_first) --unknown_counts_[row];
+      enqueue(row);
+    }
+  }
+
+  // Solves the row for its widest wire. An equation of two or three wires may narrow any of them.
+  void examine(std::uint32_t row) {
+    const auto wires = incidence_.wires_of(row);
+    if (wires.empty()) return;
+    const Constraint terms = constraint(row);
+    const std::uint32_t widest =
+        std::ranges::max(wires, {}, [&](std::uint32_t wire) { return ranges_[wire].spread; });
+    const bool tries_all = unknown_counts_[row] == 0 && terms.a.empty() && wires.size() <= 3;
+    for (const std::uint32_t wire : wires) {
+      const bool is_wanted = tries_all || wire == widest || reasons_[wire] == row;
+      if (is_wanted && !ranges_[wire].is_point()) learn(wire, solve(terms, wire, wires), row);
     }
   }
 
@@ -139,109 +120,132 @@ class RangeProver {
     constexpr std::size_t kMaxRowsSearched = 16;
     if (other.size() != 1 || other[0].coefficient.is_zero()) return;
     const std::uint32_t x = other[0].wire;
-    const auto rows = rows_of(x);
+    const auto rows = incidence_.rows_of(x);
     for (const std::uint32_t row : rows.first(std::min(rows.size(), kMaxRowsSearched))) {
       const auto [a, b, c] = constraint(row);
       if (c.size() != 2 || !has_no_other_wire(x, c)) continue;
       const Fr constant = coefficient_of(0, c);
       if (constant.is_zero() || coefficient_of(x, c) != -constant) continue;
-      if (is_multiple(a, tested) || is_multiple(b, tested)) learn(x, {0, 1}, kNoRow);
+      if (is_multiple(a, tested) || is_multiple(b, tested)) learn(x, FieldInterval::bit(), kNoRow);
     }
   }
 
-  [[nodiscard]] ValueRange solve(const Constraint& row, std::uint32_t wire,
-                                 std::span<const std::uint32_t> known) const {
+  [[nodiscard]] FieldInterval solve(const Constraint& row, std::uint32_t wire,
+                               std::span<const std::uint32_t> wires) const {
     const Fr in_a = coefficient_of(wire, row.a), in_b = coefficient_of(wire, row.b);
     const Fr in_c = coefficient_of(wire, row.c);
-    if (in_a.is_zero() != in_b.is_zero()) return {};
-    if (in_a.is_zero()) {
-      if (in_c.is_zero()) return {};
-      const Fr scale = quick_inverse(in_c);
-      const ValueRange exact = solve_by_cases(row, scale, known);
-      return exact.is_known() ? exact : solve_by_intervals(row, scale, wire);
+    if (in_a.is_zero() && in_b.is_zero()) {
+      return in_c.is_zero() ? FieldInterval() : solve_for_result(row, quick_inverse(in_c), wire, wires);
     }
-    if (known.empty()) {  // A quadratic equation has no third root.
+    if (in_a.is_zero() || in_b.is_zero()) {
+      const FieldInterval factor = interval_of(in_a.is_zero() ? row.a : row.b, Fr::one(), wire);
+      const Fr slope = in_c - factor.low * (in_a + in_b);
+      if (!factor.is_point() || slope.is_zero()) return {};
+      return solve_with_factor(factor.low, in_a.is_zero() ? row.b : row.a, row.c,
+                               quick_inverse(slope), wire);
+    }
+    if (wires.size() == 1) {  // A quadratic equation has no third root.
       const Fr a = coefficient_of(0, row.a), b = coefficient_of(0, row.b);
       const Fr c = coefficient_of(0, row.c);
-      if (a * b == c && (a + in_a) * (b + in_b) == c + in_c) return {0, 1};
+      if (a * b == c && (a + in_a) * (b + in_b) == c + in_c) return FieldInterval::bit();
     }
     if (!row.c.empty()) return {};
     // One of the two factors is 0.
-    const auto first = interval_of(row.a, -quick_inverse(in_a), wire);
-    const auto second = interval_of(row.b, -quick_inverse(in_b), wire);
-    if (!first || !second) return {};
-    return ValueRange::between(std::min(first->min, second->min),
-                               std::max(first->max, second->max));
+    return hull(interval_of(row.a, -quick_inverse(in_a), wire),
+                interval_of(row.b, -quick_inverse(in_b), wire));
   }
 
   // Bounds `scale` times the terms of all wires but `without`.
-  [[nodiscard]] std::optional<Interval> interval_of(Combination terms, const Fr& scale,
-                                                    std::uint32_t without) const {
-    Interval sum;
+  [[nodiscard]] FieldInterval interval_of(Combination terms, const Fr& scale,
+                                     std::uint32_t without) const {
+    FieldInterval sum = FieldInterval::point({});
     for (const Term& term : terms) {
-      if (term.wire == without) continue;
-      const auto factor = integer_of(term.coefficient * scale);
-      if (!factor) return std::nullopt;
-      const auto [min, max] = ranges_[term.wire];
-      sum.min += std::min(*factor * min, *factor * max);
-      sum.max += std::max(*factor * min, *factor * max);
-      if (sum.min < -kMaxInteger || sum.max > kMaxInteger) return std::nullopt;
+      if (term.wire != without) sum = sum + term.coefficient * scale * ranges_[term.wire];
+      if (!sum.is_known()) break;
     }
     return sum;
   }
 
-  // These two functions bound the wire as scale * (a * b - c), without its own terms.
-  [[nodiscard]] ValueRange solve_by_intervals(const Constraint& row, const Fr& scale,
-                                              std::uint32_t wire) const {
-    const auto a = interval_of(row.a, scale, wire), b = interval_of(row.b, Fr::one(), wire);
-    const auto c = interval_of(row.c, scale, wire);
-    if (!a || !b || !c) return {};
-    const auto [min, max] =
-        std::minmax({a->min * b->min, a->min * b->max, a->max * b->min, a->max * b->max});
-    return ValueRange::between(min - c->max, max - c->min);
+  // The next three functions bound the wire as scale * (a * b - c), without its own terms.
+  [[nodiscard]] FieldInterval solve_for_result(const Constraint& row, const Fr& scale,
+                                          std::uint32_t wire,
+                                          std::span<const std::uint32_t> wires) const {
+    const FieldInterval exact = solve_by_cases(row, scale, wire, wires);
+    if (exact.is_known()) return exact;
+    if (row.a.empty() || row.b.empty()) return interval_of(row.c, -scale, wire);
+    const FieldInterval a = interval_of(row.a, Fr::one(), wire), b = interval_of(row.b, Fr::one(), wire);
+    const bool a_selects = a.spread < b.spread;
+    const FieldInterval& selector = a_selects ? a : b;
+    if (selector.spread < Capped{{2}} && is_short(row)) {  // A multiplexer gives one of its inputs.
+      const Combination other = a_selects ? row.b : row.a;
+      return hull(solve_with_factor(selector.low, other, row.c, scale, wire),
+                  solve_with_factor(selector.high(), other, row.c, scale, wire));
+    }
+    if (is_multiple(row.a, row.b)) {
+      const Fr ratio = row.a[0].coefficient * quick_inverse(row.b[0].coefficient);
+      return ratio * scale * square_of(b) + interval_of(row.c, -scale, wire);
+    }
+    return interval_of(row.a, scale, wire) * b + interval_of(row.c, -scale, wire);
   }
 
-  // Tries all values of the known wires. SHA-256's XOR of x, y and z has a wire for y z, and is only
+  // Bounds the wire if one factor has this value. Terms of one wire may then cancel each other.
+  [[nodiscard]] FieldInterval solve_with_factor(const Fr& factor, Combination other, Combination c,
+                                           const Fr& scale, std::uint32_t wire) const {
+    std::vector<Term> terms(c.begin(), c.end());
+    const std::size_t searched = std::min(terms.size(), kMaxTermsOfCases);
+    for (const Term& term : other) {
+      const auto end = terms.begin() + static_cast<std::ptrdiff_t>(searched);
+      const auto same = std::ranges::find(terms.begin(), end, term.wire, &Term::wire);
+      (same == end ? terms.emplace_back(term.wire) : *same).coefficient -=
+          factor * term.coefficient;
+    }
+    return interval_of(terms, -scale, wire);
+  }
+
+  // Tries all values of the other wires. SHA-256's XOR of x, y and z has a wire for y z, and is only
   // a bit because that wire is not free. So cases that violate the wires' own constraints are skipped.
-  [[nodiscard]] ValueRange solve_by_cases(const Constraint& row, const Fr& scale,
-                                          std::span<const std::uint32_t> known) const {
+  [[nodiscard]] FieldInterval solve_by_cases(const Constraint& row, const Fr& scale,
+                                        std::uint32_t solved,
+                                        std::span<const std::uint32_t> wires) const {
     if (!is_short(row)) return {};
     std::size_t cases = 1;
+    std::vector<std::uint32_t> known;
+    for (const std::uint32_t wire : wires) {
+      if (wire == solved) continue;
+      if (Capped{{kMaxCases}} < ranges_[wire].spread || !ranges_[wire].is_known()) return {};
+      cases *= size_of(wire);
+      if (cases > kMaxCases) return {};
+      known.push_back(wire);
+    }
     std::vector<Constraint> conditions;
     for (const std::uint32_t wire : known) {
-      cases *= size_of(ranges_[wire]);
-      if (cases > kMaxCases) return {};
       if (reasons_[wire] == kNoRow || !is_short(constraint(reasons_[wire]))) continue;
-      const auto its_wires = wires_of(reasons_[wire]);
+      const auto its_wires = incidence_.wires_of(reasons_[wire]);
       if (its_wires.size() > 1 && std::ranges::includes(known, its_wires)) {
         conditions.push_back(constraint(reasons_[wire]));
       }
     }
-    Interval hull{kMaxInteger, -kMaxInteger};
+    std::optional<FieldInterval> all;
     for (std::size_t number = 0; number < cases; ++number) {
       const std::vector<Term> values = values_in_case(number, known);
       const auto holds = [&](const Constraint& other) { return excess(other, values).is_zero(); };
       if (!std::ranges::all_of(conditions, holds)) continue;
-      const auto value = integer_of(scale * excess(row, values));
-      if (!value) return {};
-      hull = {std::min(hull.min, *value), std::max(hull.max, *value)};
+      const FieldInterval value = FieldInterval::point(scale * excess(row, values));
+      all = all ? hull(*all, value) : value;
     }
-    return ValueRange::between(hull.min, hull.max);
+    return all.value_or(FieldInterval());
   }
 
-  static std::size_t size_of(const ValueRange& range) {
-    return static_cast<std::size_t>(range.max - range.min) + 1;
+  [[nodiscard]] std::size_t size_of(std::uint32_t wire) const {
+    return static_cast<std::size_t>(ranges_[wire].spread.limbs[0]) + 1;
   }
   // Returns pairs of a wire and its value.
   [[nodiscard]] std::vector<Term> values_in_case(std::size_t number,
                                                  std::span<const std::uint32_t> wires) const {
-    constexpr Fr kShift = Fr::from_u64(kMaxInteger);
     std::vector<Term> values = {{0, Fr::one()}};
     for (const std::uint32_t wire : wires) {
-      const ValueRange& range = ranges_[wire];
-      const auto shifted = static_cast<std::uint64_t>(kMaxInteger + range.min);
-      values.push_back({wire, Fr::from_u64(shifted + number % size_of(range)) - kShift});
-      number /= size_of(range);
+      values.push_back({wire, ranges_[wire].low + Fr::from_u64(number % size_of(wire))});
+      number /= size_of(wire);
     }
     return values;
   }
@@ -256,17 +260,38 @@ class RangeProver {
   }
 
   const ConstraintSystem& system_;
-  WireRanges ranges_;
-  std::vector<std::uint32_t> reasons_;         // The row that has given each wire its range.
-  std::vector<std::uint32_t> unknown_counts_;  // The number of each row's wires without a range.
-  std::vector<std::size_t> starts_;            // Where the rows of each wire begin in rows_.
-  std::vector<std::uint32_t> rows_, queue_;
+  const Incidence& incidence_;
+  std::vector<FieldInterval> ranges_;
+  std::vector<std::uint32_t> reasons_;  // The row that has given each wire its interval.
+  std::vector<std::uint8_t> changes_;   // How often each interval has changed.
+  std::vector<std::uint32_t>
+      unknown_counts_;  // The number of each row's wires without an interval.
+  std::vector<bool> is_queued_;
+  std::deque<std::uint32_t> queue_;
 };
+
+ValueRange small_range_of(const FieldInterval& interval) {
+  constexpr Capped kLimit{{1 << 16}};
+  const Capped magnitude = Capped::magnitude_of(interval.low);
+  if (!interval.is_known() || kLimit < magnitude || kLimit < interval.spread) return {};
+  const auto min =
+      static_cast<std::int64_t>(magnitude.limbs[0]) * (is_negative(interval.low) ? -1 : 1);
+  return ValueRange::between(min, min + static_cast<std::int64_t>(interval.spread.limbs[0]));
+}
 
 }  // namespace
 
+std::vector<FieldInterval> prove_intervals(const ConstraintSystem& system, const Incidence& incidence,
+                                      const std::stop_token& stop) {
+  return RangeProver(system, incidence).run(stop);
+}
+
 WireRanges prove_ranges(const ConstraintSystem& system, const std::stop_token& stop) {
-  return RangeProver(system).run(stop);
+  WireRanges ranges;
+  ranges.reserve(system.wire_count);
+  for (const FieldInterval& interval : prove_intervals(system, Incidence(system), stop))
+    ranges.push_back(small_range_of(interval));
+  return ranges;
 }
 
 void narrow(WireRanges& ranges, const WireRanges& others) {

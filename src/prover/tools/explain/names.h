@@ -33,6 +33,11 @@ class Owners {
  public:
   explicit Owners(Symbols symbols);
   [[nodiscard]] std::string_view owner_of(const circom::Symbol& symbol) const;
+  // Returns the `component` column of an instance's signals, if it has any.
+  [[nodiscard]] std::optional<std::uint32_t> component_of(std::string_view instance) const {
+    const auto found = components_.find(instance);
+    return found == components_.end() ? std::nullopt : std::optional(found->second);
+  }
 
  private:
   // For each instance and bus, the `component` column of its signals in the .sym file.

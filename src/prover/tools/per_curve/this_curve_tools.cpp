@@ -13,6 +13,7 @@
 #include "prover/systems/groth16/formats/arkworks_import.h"
 #include "prover/systems/groth16/formats/foreign_files.h"
 #include "prover/tools/audit/audit.h"
+#include "prover/tools/check/check.h"
 #include "prover/tools/curve_tools.h"
 #include "prover/tools/explain/explain.h"
 #include "prover/tools/explain/fit.h"
@@ -176,6 +177,10 @@ class ThisCurveTools final : public CurveTools {
   base::Result<audit::Report> audit(const audit::AuditedFiles& files, audit::AuditOptions options,
                                     const Job& job) const override {
     return audit::audit(files, options, job);
+  }
+  base::Result<check::CircuitReport> check_circuit(const check::CheckedCircuit& files,
+                                            const Job& job) const override {
+    return check::check_circuit(files, job);
   }
   base::Result<std::string> find_unused_outputs(base::ByteView mapped_r1cs) const override {
     return audit::find_unused_outputs(mapped_r1cs);

@@ -36,7 +36,9 @@ std::size_t size_of_first(std::string_view text) {
   if (text.starts_with("//")) return through("\n", 2);
   if (text.starts_with("/*")) return through("*/", 2);
   if (text.starts_with('"')) return through("\"", 1);
-  if (is_constraint_operator(text.substr(0, 3))) return 3;
+  if (is_constraint_operator(text.substr(0, 3)) || text.starts_with("<--") ||
+      text.starts_with("-->"))
+    return 3;
   if (text.starts_with("==")) return 2;
   const auto word = std::ranges::find_if_not(text, is_word_character) - text.begin();
   return std::max<std::size_t>(static_cast<std::size_t>(word), 1);
@@ -142,6 +144,18 @@ std::optional<SourceFile::Instantiation> SourceFile::instantiation(
     found = {std::string(name), found ? 0 : tokens_[start].line};
   }
   return found ? found : anonymous_instantiation(component);
+}
+
+std::uint32_t SourceFile::line_of(const Definition& definition, std::string_view signal) const {
+  std::uint32_t first = 0;
+  for (std::size_t i = definition.first; i < definition.end;) {
+    const std::size_t start = i++;
+    if (token(start) != signal || token(start - 1) == ".") continue;
+    while (token(i) == "[") i = after_brackets(i, "]");
+    if (token(i) == "<--" || token(start - 1) == "-->") return tokens_[start].line;
+    if (first == 0) first = tokens_[start].line;
+  }
+  return first;
 }
 
 std::vector<SourceFile::Constraint> SourceFile::constraints(const Definition& definition) const {

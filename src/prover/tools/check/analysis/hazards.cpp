@@ -1,0 +1,240 @@
+#include "prover/tools/check/analysis/hazards.h"
+
+#include "prover/tools/check/analysis/comparison.h"
+#include "prover/tools/check/analysis/data_flow.h"
+
+namespace zkp::prover::tools::check::inline ZKP_CURVE {
+namespace {
+
+using enum Hazard::Kind;
+
+bool has_unit_coefficient(const Term& term) { return term.coefficient.squared().is_one(); }
+
+class HazardFinder {
+ public:
+  HazardFinder(const NormalCircuit& circuit, const Uniqueness& uniqueness)
+      : circuit_(circuit),
+        uniqueness_(uniqueness),
+        flow_(circuit, uniqueness),
+        has_hazard_(circuit.wire_count()) {}
+
+  // The more specific patterns come first, because a wire keeps its first hazard.
+  std::vector<Hazard> run() && {
+    for (const Wire wire : circuit_.inputs()) check_use(wire);
+    for (const Wire wire : circuit_.inputs()) check_switch(wire);
+    for (const auto check : {&HazardFinder::check_selector, &HazardFinder::check_comparison,
+                             &HazardFinder::check_packing, &HazardFinder::check_balance}) {
+      for (Row row = 0; row < circuit_.row_count(); ++row) (this->*check)(row);
+    }
+    for (const Doubt& doubt : uniqueness_.doubts) check_alias(doubt);
+    for (Wire wire = 0; wire < circuit_.wire_count(); ++wire) {
+      if (flow_.is_verdict(wire) && !flow_.is_used(wire) && !circuit_.range(wire).is_point() &&
+          !circuit_.is_input(wire))
+        add(unused_verdict, wire);
+    }
+    return std::move(hazards_);
+  }
+
+ private:
+  void add(Hazard::Kind kind, Wire wire, std::optional<Fr> bad_value = {}) {
+    if (!has_hazard_[wire]) hazards_.push_back({kind, wire, bad_value});
+    has_hazard_[wire] = true;
+  }
+  [[nodiscard]] bool is_natural(Wire wire) const { return circuit_.range(wire).is_natural(); }
+  [[nodiscard]] Fr negative_value_of(Wire wire) const {
+    const FieldInterval& range = circuit_.range(wire);
+    return range.contains(-Fr::one()) ? -Fr::one() : range.high();
+  }
+
+  // Replaces a wire by the sum from which it is derived, if there is one.
+  [[nodiscard]] Combination expanded(Terms terms, Wire wire) const {
+    const Row row = uniqueness_.reasons[wire];
+    if (row == kNone || !flow_.only_derives(row) || !circuit_.row(row).is_linear())
+      return {terms.begin(), terms.end()};
+    const Terms sum = circuit_.row(row).c;
+    return plus(terms, -coefficient_of(wire, terms) * inverse_of(coefficient_of(wire, sum)), sum);
+  }
+
+  // A public input is bound to the proof, so its square is the usual way to say that this is all.
+  void check_use(Wire input) {
+    if (flow_.reaches_check(input) || flow_.reaches_output(input) ||
+        circuit_.range(input).is_point())
+      return;
+    if (!circuit_.is_public(input) || circuit_.rows_of(input).empty()) add(unused_input, input);
+  }
+
+  // Finds a private input that multiplies a value which must be 0, and that nothing else ties down.
+  void check_switch(Wire input) {
+    if (circuit_.is_public(input) || flow_.is_hashed(input) || flow_.reaches_output(input) ||
+        !circuit_.range(input).contains({}))
+      return;
+    bool disables_a_check = false;
+    for (const Row index : circuit_.rows_of(input)) {
+      const auto [a, b, c] = circuit_.row(index);
+      if (circuit_.makes_bit(index) || flow_.only_derives(index)) continue;
+      const bool is_factor =
+          (a.size() == 1 && a[0].wire == input) || (b.size() == 1 && b[0].wire == input);
+      if (!c.empty() || !is_factor) return;
+      disables_a_check = true;
+    }
+    if (disables_a_check) add(optional_check, input, Fr());
+  }
+
+  // Finds s (y - x) + x, and (1 - s) x + s y, for an input s that need not be a bit.
+  void check_selector(Row index) {
+    if (result_of_zero_test(circuit_, index) != kNone) return;
+    const RowTerms row = circuit_.row(index);
+    for (const auto& [factor, other] : {std::pair(row.a, row.b), std::pair(row.b, row.a)}) {
+      if (without_constant(factor).size() != 1 || without_constant(row.c).empty()) continue;
+      const Combination selector = expanded(factor, factor.back().wire);
+      if (without_constant(selector).size() != 1) continue;
+      const Wire wire = selector.back().wire;
+      if (!circuit_.is_input(wire) || circuit_.range(wire).is_bit() || has_hazard_[wire]) continue;
+      const bool is_complement =
+          selector.size() == 2 && selector[0].coefficient == -selector[1].coefficient;
+      if (is_complement ? is_factor_of_a_result(wire)
+                        : selector.size() == 1 && is_added_back(other, row.c))
+        add(selector_not_bit, wire, Fr::from_u64(2));
+    }
+  }
+  [[nodiscard]] bool is_factor_of_a_result(Wire wire) const {
+    return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row index) {
+      const auto [a, b, c] = circuit_.row(index);
+      return !c.empty() &&
+             ((a.size() == 1 && a[0].wire == wire) || (b.size() == 1 && b[0].wire == wire));
+    });
+  }
+  // Returns whether the factor is a difference, and the product is added to one of its two wires.
+  [[nodiscard]] bool is_added_back(Terms factor, Terms result) const {
+    const Combination difference = factor.size() == 1 ? expanded(factor, factor[0].wire)
+                                                      : Combination(factor.begin(), factor.end());
+    if (difference.size() != 2) return false;
+    if (difference[0].wire != 0 && difference[0].coefficient != -difference[1].coefficient)
+      return false;
+    const auto has_operand = [&](Terms terms) {
+      return std::ranges::any_of(without_constant(difference),
+                                 [&](const Term& t) { return has_wire(terms, t.wire); });
+    };
+    return has_operand(result) ||
+           (result.size() == 1 &&
+            std::ranges::any_of(circuit_.some_rows_of(result[0].wire), [&](Row next) {
+              return circuit_.row(next).is_linear() && has_operand(circuit_.row(next).c);
+            }));
+  }
+
+  // A comparator splits a difference into bits. A negative operand passes for a small one.
+  void check_comparison(Row index) {
+    constexpr std::size_t kMaxOperands = 4;
+    const RowTerms row = circuit_.row(index);
+    if (!row.is_linear() || flow_.only_derives(index)) return;
+    Combination value;
+    for (const Term& term : row.c) {
+      if (uniqueness_.reasons[term.wire] != index || !circuit_.has_bit_row(term.wire))
+        value.push_back(term);
+    }
+    const std::size_t bits = row.c.size() - value.size();
+    if (bits == 0 || bits + 1 >= Capped::cap().bit_count() || value.empty() ||
+        value.size() > kMaxOperands + 1)
+      return;
+    if (value.size() == 1) value = expanded(value, value[0].wire);
+    for (const Term& term : Combination(value)) {
+      if (!is_natural(term.wire) && !flow_.is_hashed(term.wire)) value = expanded(value, term.wire);
+    }
+    const Terms operands = without_constant(value);
+    if (value.size() < 2 || operands.size() > kMaxOperands ||
+        !std::ranges::all_of(operands, has_unit_coefficient))
+      return;
+    // Adding a power of two to one wire is also how a signed number, such as a carry, is checked.
+    const bool may_be_signed =
+        operands.size() == 1 && exponent_of(Capped::magnitude_of(value[0].coefficient));
+    for (const Term& term : operands) {
+      if (is_natural(term.wire) || (may_be_signed && !circuit_.is_input(term.wire))) continue;
+      add(value[0].wire == 0 ? unbounded_operand : unbounded_term, term.wire,
+          negative_value_of(term.wire));
+    }
+  }
+
+  // Finds inputs in a sum with powers of two that can be larger than the room for them.
+  void check_packing(Row index) {
+    const RowTerms row = circuit_.row(index);
+    const auto is_input = [&](Wire wire) { return circuit_.is_input(wire); };
+    if (!row.is_linear() || std::ranges::none_of(circuit_.wires_of(index), is_input)) return;
+    std::array<std::vector<std::pair<std::size_t, Wire>>, 2> sides;
+    for (const auto& [wire, coefficient] : without_constant(row.c)) {
+      const auto place = exponent_of(Capped::magnitude_of(coefficient));
+      if (!place) return;
+      sides[circom::is_negative(coefficient) ? 1 : 0].emplace_back(*place, wire);
+    }
+    for (auto& digits : sides) {
+      std::ranges::sort(digits);
+      if (digits.size() < 2 || digits.back().first < digits.front().first + 2) continue;
+      const bool are_distinct =
+          std::ranges::adjacent_find(digits, {}, &std::pair<std::size_t, Wire>::first) ==
+          digits.end();
+      for (std::size_t i = 0; i < digits.size(); ++i) {
+        const auto [place, wire] = digits[i];
+        if (!is_input(wire)) continue;
+        const bool has_next = are_distinct && i + 1 < digits.size();
+        const Fr room = has_next ? Fr::from_u64(2).power(digits[i + 1].first - place) : -Fr::one();
+        if (!is_natural(wire) || (has_next && circuit_.range(wire).contains(room)))
+          add(overlapping_values, wire, room);
+      }
+    }
+  }
+
+  // Finds a sum of amounts of which some have a range check, and others can be negative.
+  void check_balance(Row index) {
+    constexpr std::size_t kMinBitsOfAmount = 8;
+    const Terms terms = without_constant(circuit_.row(index).c);
+    if (!circuit_.row(index).is_linear() || terms.size() < 3 ||
+        !std::ranges::all_of(terms, has_unit_coefficient))
+      return;
+    const auto is_amount = [&](Wire wire) {
+      return is_natural(wire) && circuit_.range(wire).spread.bit_count() >= kMinBitsOfAmount;
+    };
+    const auto matters = [&](Wire wire) {
+      return circuit_.is_input(wire) || circuit_.is_output(wire) || flow_.is_hashed(wire);
+    };
+    const auto is_only_summed = [&](Wire wire) {
+      return std::ranges::all_of(circuit_.some_rows_of(wire),
+                                 [&](Row row) { return circuit_.row(row).is_linear(); });
+    };
+    const auto fits = [&](Wire wire) {
+      return is_natural(wire) || matters(wire) || is_only_summed(wire);
+    };
+    const auto wires = circuit_.wires_of(index);
+    if (std::ranges::none_of(wires, is_amount) || !std::ranges::all_of(wires, fits)) return;
+    // A total is bounded as soon as its terms are, so it is not named.
+    const auto is_suspect = [&](Wire wire) { return !is_natural(wire) && matters(wire); };
+    const auto added = std::ranges::count(terms, Fr::one(), &Term::coefficient);
+    for (const Term& term : terms) {
+      const bool is_total = (term.coefficient.is_one() ? added : std::ssize(terms) - added) == 1;
+      if (is_suspect(term.wire) && !is_total)
+        add(unbounded_term, term.wire, negative_value_of(term.wire));
+    }
+  }
+
+  void check_alias(const Doubt& doubt) {
+    if (doubt.kind != Doubt::Kind::digits) return;
+    Combination bits;
+    for (const Term& term : circuit_.row(doubt.row).c) {
+      if (circuit_.has_bit_row(term.wire)) bits.push_back(term);
+    }
+    if (as_binary_number(circuit_, bits).size() >= Capped::cap().bit_count())
+      add(aliased_bits, doubt.wire);
+  }
+
+  const NormalCircuit& circuit_;
+  const Uniqueness& uniqueness_;
+  const DataFlow flow_;
+  std::vector<bool> has_hazard_;
+  std::vector<Hazard> hazards_;
+};
+
+}  // namespace
+
+std::vector<Hazard> find_hazards(const NormalCircuit& circuit, const Uniqueness& uniqueness) {
+  return HazardFinder(circuit, uniqueness).run();
+}
+
+}  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -1,0 +1,152 @@
+#include "prover/tools/check/analysis/search.h"
+
+#include "prover/tools/check/analysis/divisors.h"
+
+namespace zkp::prover::tools::check::inline ZKP_CURVE {
+namespace {
+
+// The constraints that check a hint come within a few products of it. A hash has dozens.
+constexpr unsigned kMinDepthOfLongCalculation = 16;
+
+}  // namespace
+
+Search::Search(const NormalCircuit& circuit, const Uniqueness& uniqueness, WorkMeter& effort)
+    : circuit_(circuit),
+      uniqueness_(uniqueness),
+      effort_(effort),
+      solver_(circuit, uniqueness.eliminated, effort),
+      inputs_(circuit.inputs().begin(), circuit.inputs().end()) {
+  // An input such as the root of a tree stands where circom puts the target of an assignment.
+  const auto lateness = [&](Wire wire) {
+    const bool is_result = std::ranges::any_of(circuit.some_rows_of(wire), [&](Row row) {
+      const Terms c = circuit.row(row).c;
+      const auto is_target = [](const Term& term) { return term.coefficient == -Fr::one(); };
+      return c.size() < 32 && coefficient_of(wire, c) == -Fr::one() &&
+             std::ranges::count_if(c, is_target) == 1;
+    });
+    return (is_result && !circuit.has_bit_row(wire) ? 2 : 0) + (circuit.is_public(wire) ? 1 : 0);
+  };
+  std::vector<std::pair<int, Wire>> ranked;
+  for (const Wire wire : inputs_) ranked.emplace_back(lateness(wire), wire);
+  std::ranges::sort(ranked);
+  std::ranges::transform(ranked, inputs_.begin(), &std::pair<int, Wire>::second);
+}
+
+Fr Search::preferred_value(Wire wire, const Wish& wish) {
+  if (!wish.like.empty()) return wish.like[wire];
+  const std::uint64_t any = random_.next_u64();
+  const std::array<std::uint64_t, 6> numbers{2 + any % 120, 0, 1, any % 2, wire, any};
+  const std::uint64_t number = numbers[wish.style % numbers.size()];
+  const FieldInterval& range = circuit_.range(wire);
+  if (range.contains(Fr::from_u64(number))) return Fr::from_u64(number);
+  const Fr start = range.contains({}) ? Fr() : range.low;
+  const Capped room = Capped::of(range.high() - start);
+  return start + Fr::from_u64(room.bit_count() < 64 ? any % (room.limbs[0] + 1) : any % 120);
+}
+
+std::vector<Fr> Search::other_values(Wire wire, const Fr& usual) {
+  const Fr one = Fr::one(), two = one.doubled();
+  const FieldInterval& range = circuit_.range(wire);
+  std::vector<Fr> values = solver_.possible_values(wire).value_or(
+      std::vector{usual + one, usual - one, usual + two, usual - two, Fr(), one,
+                  range.is_known() ? range.high() : -usual});
+  std::vector<Fr> others;
+  for (const Fr& value : values) {
+    if (value != usual && range.contains(value) && std::ranges::count(others, value) == 0)
+      others.push_back(value);
+  }
+  return others;
+}
+
+bool Search::try_value(Wire wire, const Fr& value) {
+  const std::size_t before = solver_.checkpoint();
+  if (solver_.set(wire, value) && solver_.propagate()) return true;
+  solver_.undo(before);
+  return false;
+}
+
+bool Search::choose(std::span<const Wire> wires, const Wish& wish) {
+  effort_.spend(wires.size() / 16);
+  for (const Wire wire : wires) {
+    if (solver_.is_set(wire)) continue;
+    const Fr preferred = preferred_value(wire, wish);
+    if (try_value(wire, preferred)) continue;
+    failure_depth_ = solver_.conflict_depth();
+    const auto fits = [&](const Fr& value) { return try_value(wire, value); };
+    if (std::ranges::any_of(other_values(wire, preferred), fits)) continue;
+    if (!wish.is_tolerant || effort_.is_over()) return false;
+    solver_.set_tolerant(true);
+    try_value(wire, preferred);
+  }
+  return true;
+}
+
+std::optional<Values> Search::find(const Wish& wish) {
+  solver_.restart();
+  for (const auto& [wire, value] : wish.fixed) {
+    if (!solver_.set(wire, value)) return std::nullopt;
+  }
+  if (const Doubt* doubt = wish.zero_divisor) {
+    solver_.require_zero(doubt->row, *divisor_of(circuit_.row(doubt->row), doubt->wire));
+    if (!solver_.set(doubt->wire, preferred_value(doubt->wire, wish))) return std::nullopt;
+  }
+  if (!solver_.propagate() || !choose(inputs_, wish) || !choose(uniqueness_.order, wish))
+    return std::nullopt;
+  return Values::copy_of(solver_.values());
+}
+
+void Search::vary(std::span<const Fr> first, IsWanted is_wanted, OnVariant on_variant) {
+  // `first` may violate constraints. Its values are taken as they are, and only changes are checked.
+  const auto follow = [&](std::span<const Wire> wires) {
+    solver_.set_tolerant(true);
+    for (const Wire wire : wires) solver_.set(wire, first[wire]);
+    solver_.propagate();
+    solver_.set_tolerant(false);
+  };
+  solver_.restart();
+  std::span<const Wire> rest = uniqueness_.order;
+  for (const Doubt& doubt : uniqueness_.doubts) {
+    if (effort_.is_over()) return;
+    if (doubt.kind == Doubt::Kind::stand_in || !is_wanted(doubt)) continue;
+    const auto place = static_cast<std::size_t>(std::ranges::find(rest, doubt.wire) - rest.begin());
+    follow(rest.first(place));
+    rest = rest.subspan(place);
+    if (!solver_.is_set(doubt.wire)) vary_one(doubt, rest, first, on_variant);
+  }
+}
+
+void Search::vary_one(const Doubt& doubt, std::span<const Wire> later, std::span<const Fr> first,
+                      OnVariant on_variant) {
+  const auto attempt = [&](Terms changes) {
+    const std::size_t before = solver_.checkpoint();
+    const auto set = [&](const Term& change) {
+      return solver_.set(change.wire, change.coefficient, true);
+    };
+    const bool has_begun = std::ranges::all_of(changes, set) && solver_.propagate();
+    failure_depth_ = solver_.conflict_depth();
+    bool is_enough = false;
+    if (has_begun && choose(later, {.like = first})) {
+      is_enough = on_variant({doubt, solver_.values()});
+    } else if (failure_depth_ >= kMinDepthOfLongCalculation && !effort_.is_over()) {
+      is_enough = on_variant({doubt, {}});
+    }
+    solver_.undo(before);
+    return is_enough;
+  };
+  for (const Fr& value : other_values(doubt.wire, first[doubt.wire])) {
+    if (attempt(std::array{Term{doubt.wire, value}})) return;
+  }
+  if (doubt.kind != Doubt::Kind::free || doubt.row == kNone) return;
+  // A wire among bits that is no bit itself can make up for any change of the others.
+  Combination bits;
+  for (const Wire wire : circuit_.wires_of(doubt.row)) {
+    if (wire != doubt.wire && !solver_.is_set(wire)) bits.push_back({wire, first[wire]});
+  }
+  if (bits.empty()) return;
+  for (Term* flipped : {&bits.front(), &bits.back()}) {
+    flipped->coefficient = Fr::one() - flipped->coefficient;
+    if (attempt(bits)) return;
+  }
+}
+
+}  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -1,0 +1,252 @@
+// The rules alone prove wires unique. This file chooses the doubts after that, which decides where
+// a fault is reported and searched for, but never whether something counts as proved.
+#include "prover/tools/check/analysis/uniqueness.h"
+
+#include <ranges>
+
+#include "prover/tools/check/analysis/comparison.h"
+#include "prover/tools/check/analysis/divisors.h"
+#include "prover/tools/check/analysis/rules.h"
+
+namespace zkp::prover::tools::check::inline ZKP_CURVE {
+namespace {
+
+// Guesses which wires were assigned with <==. circom gives the target of an assignment the
+// coefficient -1 on the right side. A row with several such wires takes the one that no other claims.
+class Assignments {
+ public:
+  explicit Assignments(const NormalCircuit& circuit)
+      : circuit_(circuit), targets_(circuit.row_count(), kNone), claims_(circuit.wire_count()) {
+    std::vector<Row> waiting, ambiguous;
+    for (Row row = 0; row < circuit.row_count(); ++row) {
+      const std::vector<Wire> wires = candidates(row);
+      if (wires.size() == 1) claim(row, wires[0]);
+      if (wires.size() > 1) ambiguous.push_back(row);
+    }
+    for (waiting = ambiguous; !waiting.empty();) {
+      const Row row = waiting.back();
+      waiting.pop_back();
+      if (targets_[row] != kNone || circuit.wires_of(row).size() > kMaxWiresOfAmbiguousRow)
+        continue;
+      const std::vector<Wire> wires = candidates(row, true);
+      if (wires.size() != 1) continue;
+      claim(row, wires[0]);
+      waiting.insert(waiting.end(), circuit.some_rows_of(wires[0]).begin(),
+                     circuit.some_rows_of(wires[0]).end());
+    }
+    for (const Row row : ambiguous) {
+      if (targets_[row] != kNone) continue;
+      if (const auto wires = candidates(row, true); !wires.empty()) claim(row, wires.back());
+    }
+  }
+
+  [[nodiscard]] bool is_assigned(Wire wire) const { return claims_[wire] > 0; }
+  // A row with an unassigned factor more likely checks that factor than assigns its target.
+  [[nodiscard]] bool is_surely_assigned(Wire wire) const {
+    const auto is_hint = [&](const Term& term) {
+      return term.wire != 0 && !is_assigned(term.wire) && !circuit_.is_input(term.wire) &&
+             !circuit_.has_bit_row(term.wire);
+    };
+    return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row index) {
+      const RowTerms row = circuit_.row(index);
+      const auto is_only_hint = [&](Terms factor) {
+        return factor.size() == 1 && is_hint(factor[0]);
+      };
+      return targets_[index] == wire && !is_only_hint(row.a) && !is_only_hint(row.b);
+    });
+  }
+  // Returns whether the row is the only one that assigns its target. Other rows check something.
+  [[nodiscard]] bool assigns(Row row) const {
+    return targets_[row] != kNone && claims_[targets_[row]] == 1;
+  }
+
+ private:
+  static constexpr std::size_t kMaxWiresOfAmbiguousRow = 64;
+
+  [[nodiscard]] std::vector<Wire> candidates(Row index, bool only_unclaimed = false) const {
+    const auto [a, b, c] = circuit_.row(index);
+    std::vector<Wire> wires;
+    for (const auto& [wire, coefficient] : without_constant(c)) {
+      if (coefficient == -Fr::one() && !circuit_.is_input(wire) && !circuit_.has_bit_row(wire) &&
+          !has_wire(a, wire) && !has_wire(b, wire) && !(only_unclaimed && is_assigned(wire)))
+        wires.push_back(wire);
+    }
+    return wires;
+  }
+  void claim(Row row, Wire wire) {
+    targets_[row] = wire;
+    claims_[wire] = claims_[wire] == 0 ? 1 : 2;
+  }
+
+  const NormalCircuit& circuit_;
+  std::vector<Wire> targets_;
+  std::vector<std::uint8_t> claims_;
+};
+
+class Doubter {
+ public:
+  Doubter(const NormalCircuit& circuit, const Agenda& agenda, const Rules& rules)
+      : circuit_(circuit), agenda_(agenda), rules_(rules), assignments_(circuit) {
+    std::vector<std::pair<int, Wire>> ranked;
+    for (Wire wire = 0; wire < circuit.wire_count(); ++wire) {
+      if (!agenda.is_settled(wire) && !is_needless(wire)) ranked.emplace_back(rank_of(wire), wire);
+    }
+    std::ranges::sort(ranked, std::greater());
+    for (const auto& [rank, wire] : ranked) suspects_.push_back(wire);
+  }
+
+  [[nodiscard]] bool is_assigned(Wire wire) const { return assignments_.is_assigned(wire); }
+
+  // A row at the front of the proof comes first, because all that it needs has been settled.
+  std::optional<Doubt> next() {
+    while (seen_rows_ < rules_.stuck_rows().size()) {
+      if (const auto doubt = doubt_in(rules_.stuck_rows()[seen_rows_++])) return doubt;
+    }
+    while (!suspects_.empty() && agenda_.is_settled(suspects_.back())) suspects_.pop_back();
+    if (suspects_.empty()) return std::nullopt;
+    constexpr std::size_t kMaxCompared = 4096;
+    for (const Wire wire : suspects_ | std::views::reverse | std::views::take(kMaxCompared)) {
+      if (circuit_.has_bit_row(wire) || is_assigned(wire)) break;
+      if (!agenda_.is_settled(wire) && leads_on(wire)) return Doubt{Doubt::Kind::free, wire};
+    }
+    return Doubt{Doubt::Kind::free, suspects_.back()};
+  }
+
+ private:
+  // Returns whether a row lacks only this wire and one other. Wires far behind the front have no such row.
+  [[nodiscard]] bool leads_on(Wire wire) const {
+    return std::ranges::any_of(circuit_.some_rows_of(wire),
+                               [&](Row row) { return agenda_.open_count(row) == 2; });
+  }
+
+  // Returns whether nothing follows from the wire, as with the inverse in a test for zero.
+  [[nodiscard]] bool is_needless(Wire wire) const {
+    const auto rows = circuit_.rows_of(wire);
+    if (circuit_.is_output(wire) || rows.size() > 1) return false;
+    return rows.empty() || circuit_.row(rows[0]).c.empty() ||
+           result_of_zero_test(circuit_, rows[0]) != kNone;
+  }
+
+  // The likeliest fault is a wire without an assignment that has no row to check it. Quotients and
+  // bits have such rows, and mostly just wait for a fault before them.
+  [[nodiscard]] int rank_of(Wire wire) const {
+    if (is_assigned(wire)) return 3;
+    if (circuit_.has_bit_row(wire)) return 2;
+    return std::ranges::any_of(circuit_.some_rows_of(wire),
+                               [&](Row row) {
+                                 return !assignments_.assigns(row) &&
+                                        !has_wire(circuit_.row(row).c, wire);
+                               })
+               ? 1
+               : 0;
+  }
+
+  [[nodiscard]] std::optional<Doubt> doubt_in(Row row) const {
+    using enum Doubt::Kind;
+    if (agenda_.open_count(row) == 0) return std::nullopt;
+    const Combination open = agenda_.open_part(circuit_.row(row).c);
+    const auto is_bit = [&](const Term& term) { return circuit_.has_bit_row(term.wire); };
+    if (open.size() > 1 && std::ranges::count_if(open, is_bit) + 1 == std::ssize(open)) {
+      // A wire on the side of the bits is a digit that lacks its constraint.
+      const Term& other = *std::ranges::find_if_not(open, is_bit);
+      const bool is_digit = circom::is_negative(other.coefficient) ==
+                            circom::is_negative(std::ranges::find_if(open, is_bit)->coefficient);
+      if (is_digit || !assignments_.is_surely_assigned(other.wire))
+        return Doubt{free, other.wire, row};
+    }
+    const auto is_pending = [&](Wire wire) {
+      return !agenda_.is_settled(wire) && assignments_.is_surely_assigned(wire);
+    };
+    if (std::ranges::any_of(circuit_.wires_of(row), is_pending)) return std::nullopt;
+    if (agenda_.open_count(row) == 1) {
+      const Wire wire = agenda_.open_wire(row);
+      return Doubt{divisor_of(circuit_.row(row), wire) ? quotient : root, wire, row};
+    }
+    const auto radix = Radix::of(circuit_, open);
+    if (!radix) return std::nullopt;
+    const std::vector<Wire> bits = as_binary_number(circuit_, open);
+    return Doubt{digits, bits.empty() ? radix->digits().front().wire : bits.back(), row};
+  }
+
+  const NormalCircuit& circuit_;
+  const Agenda& agenda_;
+  const Rules& rules_;
+  const Assignments assignments_;
+  std::vector<Wire> suspects_;  // The likeliest comes last.
+  std::size_t seen_rows_ = 0;
+};
+
+// Gives a cause to the wires that have followed from the newest doubt. Of several causes, a wire
+// takes the kind that is likeliest to be a fault, and then the last free wire or the first divisor.
+void pass_on_causes(const NormalCircuit& circuit, std::span<const Wire> wires, Uniqueness& result) {
+  const auto urgency = [&](std::uint32_t cause) {
+    const Doubt::Kind kind = result.doubts[cause].kind;
+    return std::pair(kind, kind == Doubt::Kind::free ? ~cause : cause);
+  };
+  for (const Wire wire : wires) {
+    std::uint32_t cause = kNone;
+    const Row row = result.reasons[wire];
+    for (const Wire other : row == kNone ? std::span<const Wire>() : circuit.wires_of(row)) {
+      const std::uint32_t its = result.causes[other];
+      if (its >= Uniqueness::kProved) continue;
+      if (cause == kNone || urgency(its) < urgency(cause)) cause = its;
+    }
+    if (cause == kNone) cause = static_cast<std::uint32_t>(result.doubts.size() - 1);
+    result.causes[wire] = cause;
+  }
+}
+
+}  // namespace
+
+Wire result_of_zero_test(const NormalCircuit& circuit, Row index) {
+  const RowTerms row = circuit.row(index);
+  if (row.is_linear() || row.c.size() != 2 || row.c[0].wire != 0) return kNone;
+  const Wire result = row.c[1].wire;
+  const bool has_partner = std::ranges::any_of(circuit.some_rows_of(result), [&](Row other) {
+    const auto divisor = divisor_of(circuit.row(other), result);
+    return circuit.row(other).c.empty() && divisor &&
+           (are_proportional(*divisor, row.a) || are_proportional(*divisor, row.b));
+  });
+  return has_partner ? result : kNone;
+}
+
+Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stand_ins, WorkMeter& effort) {
+  Agenda agenda(circuit);
+  Rules rules(circuit, agenda, effort);
+  for (Wire wire = 1; wire < circuit.wire_count(); ++wire) {
+    if (circuit.is_input(wire) || circuit.range(wire).is_point()) agenda.settle(wire);
+  }
+  Uniqueness result{.reasons = std::vector(circuit.wire_count(), kNone),
+                    .causes = std::vector(circuit.wire_count(), kNone)};
+  const auto propagate = [&] {
+    rules.propagate();
+    const auto added = agenda.order().subspan(result.order.size());
+    for (const Wire wire : added) result.reasons[wire] = rules.reason_of(wire);
+    result.order.insert(result.order.end(), added.begin(), added.end());
+    return added;
+  };
+  for (const Wire wire : propagate()) result.causes[wire] = Uniqueness::kProved;
+
+  const auto assume = [&](const Doubt& doubt) {
+    result.doubts.push_back(doubt);
+    agenda.settle(doubt.wire);
+    pass_on_causes(circuit, propagate(), result);
+  };
+  Doubter doubter(circuit, agenda, rules);
+  for (const Wire wire : stand_ins) {
+    if (!agenda.is_settled(wire) && !doubter.is_assigned(wire))
+      assume({Doubt::Kind::stand_in, wire});
+  }
+  while (!effort.is_over()) {
+    const auto doubt = doubter.next();
+    if (!doubt) break;
+    assume(*doubt);
+  }
+  for (Wire wire = 0; wire < circuit.wire_count(); ++wire) {
+    if (!agenda.is_settled(wire)) result.order.push_back(wire);
+  }
+  result.eliminated.assign(rules.eliminated().begin(), rules.eliminated().end());
+  return result;
+}
+
+}  // namespace zkp::prover::tools::check::inline ZKP_CURVE

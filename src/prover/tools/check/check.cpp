@@ -1,0 +1,296 @@
+#include "prover/tools/check/check.h"
+
+#include <fmt/format.h>
+
+#include "base/os/resources.h"
+#include "prover/circom/formats/r1cs.h"
+#include "prover/circom/formats/r1cs_layout.h"
+#include "prover/tools/check/analysis/evidence.h"
+#include "prover/tools/check/analysis/hazards.h"
+#include "prover/tools/check/findings.h"
+#include "prover/tools/check/given_inputs.h"
+#include "prover/tools/explain/fit.h"
+
+namespace zkp::prover::tools::check::inline ZKP_CURVE {
+namespace {
+
+// Compares the circuit with the limits before anything is allocated for it.
+base::Status check_size(base::ByteView r1cs) {
+  constexpr std::uint64_t kBytesPerWire = 500, kBytesPerByteOfRows = 3;
+  ZKP_TRY(const auto layout, circom::R1csLayout::parse(r1cs));
+  const std::uint64_t largest =
+      std::max({layout.constraint_count, layout.wire_count, layout.private_input_count});
+  if (largest > kMaxConstraints) {
+    return base::Error{
+        base::ErrorCode::resource_exhausted,
+        fmt::format("it has {} constraints or signals, and the check takes at most {}", largest,
+                    kMaxConstraints)};
+  }
+  const std::uint64_t needed =
+      kBytesPerWire * layout.wire_count + kBytesPerByteOfRows * layout.constraints.size();
+  const std::uint64_t usable = base::usable_resources().memory_bytes;
+  if (needed <= usable) return {};
+  return base::Error{base::ErrorCode::resource_exhausted,
+                     fmt::format("its check needs about {} MiB of memory, and there are {}",
+                                 needed >> 20, usable >> 20)};
+}
+
+const Kind& kind_of_pair(Doubt::Kind kind) {
+  if (kind == Doubt::Kind::quotient) return kinds::kZeroDivisor;
+  if (kind == Doubt::Kind::root) return kinds::kSecondRoot;
+  return kind == Doubt::Kind::digits ? kinds::kSecondDigits : kinds::kFreeOutput;
+}
+
+const Kind& kind_of_hazard(Hazard::Kind kind) {
+  using namespace kinds;
+  static constexpr std::array kInOrder{&kUnusedInput,    &kUnboundedOperand,  &kUnboundedTerm,
+                                       &kSelectorNotBit, &kOverlappingValues, &kAliasedBits,
+                                       &kUnusedVerdict,  &kOptionalCheck};
+  return *kInOrder[static_cast<std::size_t>(kind)];
+}
+
+// Turns the results of the analysis into findings, one step after the other.
+class CircuitChecker {
+ public:
+  CircuitChecker(const circom::ConstraintSystem& system, const NormalCircuit& circuit,
+          const Uniqueness& uniqueness, const RemovedInputs& removed, SignalNames& names,
+          WorkMeter& effort)
+      : system_(system),
+        circuit_(circuit),
+        uniqueness_(uniqueness),
+        removed_(removed),
+        names_(names),
+        effort_(effort),
+        evidence_(system, circuit, uniqueness, effort),
+        findings_(names) {
+    for (Wire output = 1; output <= system.public_output_count; ++output) {
+      const bool is_proved = uniqueness.is_proved(circuit.term_of(output).wire);
+      report_.outputs.push_back(
+          {names.name_of(output), is_proved ? Verdict::proved_unique : Verdict::undecided});
+    }
+  }
+
+  base::Status compare_with_program(ProgramRun& run) {
+    if (!run.witness) {
+      try_refused_inputs(run);
+      return {};
+    }
+    ZKP_TRY(const auto broken, circom::find_unsatisfied(system_, *run.witness));
+    if (!broken) {
+      evidence_.add_witness(*run.witness);
+      return {};
+    }
+    Wire last = 0;
+    for (const circom::SparseMatrix* matrix : {&system_.a, &system_.b, &system_.c}) {
+      for (const Term& term : matrix->row(*broken)) last = std::max(last, term.wire);
+    }
+    add_example(findings_.add_in_template(kinds::kRejectedWitness, label_of(system_, last)),
+                run.file, *std::move(run.witness));
+    return {};
+  }
+
+  void search_second_witnesses(bool is_quick) {
+    if (removed_.may_be_anywhere) return;
+    evidence_.examine_doubts([&](Wire wire) { return names_.place_of(label(wire)); });
+    if (!is_quick) evidence_.force_divisors_to_zero();
+    for (WitnessPair& pair : evidence_.take_pairs()) {
+      const Doubt& doubt = uniqueness_.doubts[uniqueness_.causes[pair.wire]];
+      FindingList::Group& group =
+          findings_.add_in_template(kind_of_pair(doubt.kind), label(pair.wire));
+      for (const std::size_t output : pair.outputs) {
+        report_.outputs[output].verdict = Verdict::not_unique;
+        group.outputs.insert(output + 1);
+      }
+      count_if_unused(pair.wire, group);
+      group.witnesses.push_back(std::move(pair.first));
+      group.witnesses.push_back(std::move(pair.second));
+      refuted_places_.insert(names_.place_of(label(pair.wire)));
+    }
+    for (const auto& [place, loose] : evidence_.loose_wires()) {
+      // After --O2, the search fails far from a wire even if the constraints determine it.
+      if (refuted_places_.contains(place) ||
+          (removed_.may_be_optimised && !loose.has_second_witness))
+        continue;
+      findings_.add_in_template(kinds::kFreeSignal, label(loose.wire));
+    }
+  }
+
+  void find_warnings(bool is_quick) {
+    constexpr int kMaxExamples = 8;
+    const auto stand_ins =
+        std::ranges::count(uniqueness_.doubts, Doubt::Kind::stand_in, &Doubt::kind);
+    if (!removed_.may_be_anywhere && std::ssize(removed_.labels) > stand_ins) {
+      for (const std::uint64_t input : removed_.labels)
+        findings_.add_at_use(kinds::kUnusedInput, input);
+    }
+    int examples = 0;
+    for (const Hazard& hazard : without_ends_of_loops(find_hazards(circuit_, uniqueness_))) {
+      const std::uint64_t signal = label(hazard.wire);
+      const bool is_alias = hazard.kind == Hazard::Kind::aliased_bits;
+      if (is_alias && refuted_places_.contains(names_.place_of(signal))) continue;
+      FindingList::Group& group = findings_.add_at_use(kind_of_hazard(hazard.kind), signal);
+      count_if_unused(hazard.wire, group);
+      if (is_quick || !hazard.bad_value || group.signals.size() > 1 || ++examples > kMaxExamples)
+        continue;
+      auto example = evidence_.find_witness_with(std::array{Term{hazard.wire, *hazard.bad_value}});
+      if (example) group.witnesses.push_back(*std::move(example));
+    }
+  }
+
+  CircuitReport finish(const CheckedCircuit& files) && {
+    for (std::size_t i = 0; i < report_.outputs.size(); ++i) {
+      if (report_.outputs[i].verdict == Verdict::undecided) add_undecided(i);
+    }
+    report_.has_timed_out = effort_.is_over();
+    std::move(findings_).finish(files.accepted, report_);
+    list_not_checked(files);
+    return std::move(report_);
+  }
+
+ private:
+  [[nodiscard]] std::uint64_t label(Wire wire) const {
+    return label_of(system_, circuit_.original_of(wire));
+  }
+
+  // A loop often leaves the verdict of its first or last round unused, and uses all others.
+  [[nodiscard]] std::vector<Hazard> without_ends_of_loops(std::vector<Hazard> hazards) const {
+    std::map<std::string, std::vector<Wire>> unused;
+    for (const Hazard& hazard : hazards) {
+      if (hazard.kind == Hazard::Kind::unused_verdict)
+        unused[names_.use_of(label(hazard.wire))].push_back(hazard.wire);
+    }
+    std::set<Wire> dropped;
+    for (const auto& [use, wires] : unused) {
+      if (!effort_.is_over() && 2 * wires.size() < names_.count_with_use_of(label(wires[0])))
+        dropped.insert(wires.begin(), wires.end());
+    }
+    std::erase_if(hazards, [&](const Hazard& hazard) { return dropped.contains(hazard.wire); });
+    return hazards;
+  }
+
+  void count_if_unused(Wire wire, FindingList::Group& group) const {
+    if (circuit_.is_public(wire) && circuit_.rows_of(wire).empty()) ++group.unused_public_count;
+  }
+
+  static void add_example(FindingList::Group& group, const std::string& file,
+                          circom::Witness witness) {
+    if (!group.witnesses.empty()) return;
+    group.file = file;
+    group.witnesses.push_back(std::move(witness));
+  }
+
+  // An input without a wire cannot be fixed, and the program may have refused its value.
+  void try_refused_inputs(const ProgramRun& run) {
+    const std::uint64_t first_input = std::uint64_t{system_.public_output_count} + 1;
+    bool can_fix_all = !run.values.empty() && removed_.labels.empty();
+    Combination fixed;
+    for (Wire wire = 1; can_fix_all && wire < system_.wire_count; ++wire) {
+      if (!is_input_wire(system_, wire)) continue;
+      const auto place =
+          static_cast<std::size_t>(std::max(label_of(system_, wire), first_input) - first_input);
+      const Fr value =
+          Fr::from_standard(run.values.reveal()[std::min(place, run.values.size() - 1)]);
+      const Term same = circuit_.term_of(wire);
+      if (same.wire != 0) fixed.push_back({same.wire, value});
+      if (same.wire == 0 && same.coefficient != value) can_fix_all = false;
+    }
+    auto witness = can_fix_all ? evidence_.find_witness_with(fixed) : std::nullopt;
+    base::wipe(fixed.data(), fixed.size() * sizeof(Term));
+    if (witness)
+      return add_example(findings_.add_at_use(kinds::kMissingConstraint, first_input), run.file,
+                         *std::move(witness));
+    report_.not_checked.push_back(
+        fmt::format("Anything with {}: the witness program refuses these inputs, and no witness "
+                    "with them was found.",
+                    run.file));
+  }
+
+  void add_undecided(std::size_t output) {
+    const std::uint32_t cause = uniqueness_.causes[circuit_.outputs()[output]];
+    if (cause == kNone || effort_.is_over()) {
+      findings_.add_in_template(kinds::kUndecidedInTime, output + 1);
+      return;
+    }
+    const Doubt& doubt = uniqueness_.doubts[cause];
+    const Kind& kind =
+        doubt.kind == Doubt::Kind::stand_in ? kinds::kUndecidedStandIn
+        : removed_.may_be_optimised && system_.label_count > 2 * std::uint64_t{system_.wire_count}
+            ? kinds::kUndecidedOptimised
+        : doubt.kind == Doubt::Kind::quotient ? kinds::kUndecidedDivisor
+        : removed_.may_be_optimised           ? kinds::kUndecidedOptimised
+        : evidence_.has_witness()             ? kinds::kUndecidedOther
+                                              : kinds::kUndecidedWithoutInputs;
+    findings_.add_in_template(kind, label(doubt.wire)).outputs.insert(output + 1);
+  }
+
+  void list_not_checked(const CheckedCircuit& files) {
+    std::vector<std::string>& list = report_.not_checked;
+    if (report_.has_timed_out)
+      list.emplace_back("Whatever the time limit has cut off, which includes warnings.");
+    if (removed_.may_be_optimised && system_.label_count > 2 * std::uint64_t{system_.wire_count})
+      list.emplace_back(
+          "Most patterns of warnings, which --O2 hides. Compile the circuit with --O1 for this "
+          "check.");
+    if (files.inputs.empty())
+      list.emplace_back(
+          "Whether the witness program agrees with the constraints. That needs the .wasm and "
+          "inputs.");
+    list.emplace_back(
+        "Whether the constraints say what you mean. Unique outputs can be the wrong ones, and a "
+        "missing rule "
+        "shows only in a review.");
+  }
+
+  const circom::ConstraintSystem& system_;
+  const NormalCircuit& circuit_;
+  const Uniqueness& uniqueness_;
+  const RemovedInputs& removed_;
+  SignalNames& names_;
+  WorkMeter& effort_;
+  WitnessCollector evidence_;
+  FindingList findings_;
+  std::set<std::uint32_t> refuted_places_;
+  CircuitReport report_;
+};
+
+}  // namespace
+
+base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job& job) {
+  const auto begin_step = [&](double fraction, const char* step) -> base::Status {
+    if (job.stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "cancelled"};
+    if (job.progress) job.progress(fraction, step);
+    return {};
+  };
+  WorkMeter effort(WorkMeter::Clock::now() + files.options.time_limit, job.stop);
+  ZKP_CHECK(about(base::Subject::r1cs, check_size(files.r1cs)));
+  ZKP_CHECK(begin_step(0, "reading"));
+  ZKP_TRY(const auto system, about(base::Subject::r1cs, circom::read_r1cs(files.r1cs)));
+  std::vector<circom::Symbol> symbols;
+  if (!files.sym.empty()) {
+    ZKP_TRY(symbols, about(base::Subject::sym, circom::read_symbols(files.sym)));
+    ZKP_CHECK(explain::fit_symbols(symbols, system));
+  }
+  SignalNames names(symbols);
+  ZKP_TRY(std::vector<ProgramRun> runs, run_program(files, system, job));
+  RemovedInputs removed(system, runs);
+  if (files.program != nullptr) removed.rule_out_stand_ins(*files.program, system, symbols, job);
+
+  ZKP_CHECK(begin_step(0.1, "ranges"));
+  const NormalCircuit circuit(system, job.stop);
+  ZKP_CHECK(begin_step(0.25, "proof of uniqueness"));
+  std::vector<Wire> stand_ins;
+  for (const Wire output : removed.stand_ins) stand_ins.push_back(circuit.term_of(output).wire);
+  const Uniqueness uniqueness = prove_unique(circuit, stand_ins, effort);
+
+  ZKP_CHECK(begin_step(0.4, "second witnesses"));
+  CircuitChecker checker(system, circuit, uniqueness, removed, names, effort);
+  for (ProgramRun& run : runs) ZKP_CHECK(checker.compare_with_program(run));
+  runs.clear();
+  checker.search_second_witnesses(files.options.is_quick);
+  ZKP_CHECK(begin_step(0.8, "warnings"));
+  checker.find_warnings(files.options.is_quick);
+  ZKP_CHECK(begin_step(1, "warnings"));
+  return std::move(checker).finish(files);
+}
+
+}  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -1,0 +1,57 @@
+#include "prover/tools/check/findings.h"
+
+#include <algorithm>
+
+#include <fmt/format.h>
+
+namespace zkp::prover::tools::check {
+
+FindingList::Group& FindingList::add(const Kind& kind, std::string key, std::uint64_t label) {
+  if (!names_.are_known()) key.clear();  // Nothing shows which signals belong together.
+  Group& group = groups_.try_emplace({kind.name, std::move(key)}, &kind).first->second;
+  group.signals.insert(label);
+  return group;
+}
+
+FindingList::Group& FindingList::add_in_template(const Kind& kind, std::uint64_t label) {
+  return add(kind, std::to_string(names_.place_of(label)), label);
+}
+
+FindingList::Group& FindingList::add_at_use(const Kind& kind, std::uint64_t label) {
+  return add(kind, names_.use_of(label), label);
+}
+
+void FindingList::finish(const Accepted& accepted, CircuitReport& report) && {
+  std::vector<Group*> sorted;
+  for (auto& [key, group] : groups_) sorted.push_back(&group);
+  std::ranges::sort(sorted, {}, [](const Group* group) {
+    return std::tuple(group->kind->severity, *group->signals.begin(),
+                      std::string_view(group->kind->name));
+  });
+  std::map<std::string, int> uses;
+  for (Group* group : sorted) {
+    const std::vector signals(group->signals.begin(), group->signals.end());
+    const std::vector outputs(group->outputs.begin(), group->outputs.end());
+    const std::string subject = names_.list(signals), details = group->file + names_.list(outputs);
+    std::string id = fmt::format("{}:{}", group->kind->name, names_.path_of(signals[0]));
+    if (const int number = ++uses[id]; number > 1) ++uses[id += fmt::format(":{}", number)];
+    const auto reason = accepted.find(id);
+    report.findings.push_back(
+        {.severity = group->kind->severity,
+         .kind = group->kind->name,
+         .id = id,
+         .instance = names_.instance_of(signals[0]),
+         .signal = names_.name_of(signals[0]),
+         .count = signals.size(),
+         .message = fmt::format(fmt::runtime(group->kind->message), subject, details),
+         .advice = group->kind->advice,
+         .witnesses = std::move(group->witnesses),
+         .accepted_because = reason == accepted.end() ? "" : reason->second,
+         .is_unused_public_signal = group->unused_public_count >= signals.size()});
+  }
+  for (const auto& [id, reason] : accepted) {
+    if (!uses.contains(id)) report.stale_ids.push_back(id);
+  }
+}
+
+}  // namespace zkp::prover::tools::check

@@ -1,0 +1,138 @@
+// Circuits with one fault each. A line that ends in "// faulty" is only in the faulty version, and one that ends in
+// "// repaired" only in the other. `finds` has the ids that the faulty version must get, and no others.
+
+const pool = (step, direction, change) => `
+  signal input root, withdrawn, amount, secret, change, changeSecret, siblings[2], isRight[2];
+  signal nodes[3], left[2], right[2];
+  nodes[0] <== Poseidon(2)([amount, secret]);
+  for (var i = 0; i < 2; i++) {
+    isRight[i] * (isRight[i] - 1) === 0; ${direction}
+    left[i] <== nodes[i] + isRight[i] * (siblings[i] - nodes[i]); ${step}
+    right[i] <== nodes[i] + siblings[i] - left[i]; ${step}
+    ${step && "left[i] <-- isRight[i] ? siblings[i] : nodes[i]; right[i] <-- isRight[i] ? nodes[i] : siblings[i]; // faulty"}
+    nodes[i + 1] <== Poseidon(2)([left[i], right[i]]);
+  }
+  root === nodes[2];
+  _ <== Num2Bits(64)(amount);
+  _ <== Num2Bits(64)(withdrawn);
+  _ <== Num2Bits(64)(change); ${change}
+  amount === withdrawn + change;
+  signal output changeNote <== Poseidon(2)([change, changeSecret]);`;
+
+export const bugs = {
+  pool_step: {
+    body: pool("// repaired", "", ""),
+    public: "root, withdrawn",
+    finds: ["unused_input:main.secret", "unused_input:main.siblings", "unused_input:main.isRight", "free_signal:main.left", "free_signal:main.right"],
+  },
+  pool_direction: { body: pool("", "// repaired", ""), public: "root, withdrawn", finds: ["selector_not_bit:main.isRight"] },
+  pool_change: { body: pool("", "", "// repaired"), public: "root, withdrawn", finds: ["unbounded_term:main.change"] },
+  arrow: {
+    body: `signal input secret;
+      signal output nullifier <-- secret * secret; // faulty
+      signal output nullifier <== secret * secret; // repaired`,
+    finds: ["not_unique:main.nullifier", "unused_input:main.secret"],
+  },
+  quotient: {
+    body: `signal input a, b;
+      signal output q <-- b == 0 ? 0 : a / b;
+      q * b === a;
+      signal isZero <== IsZero()(b); isZero === 0; // repaired`,
+    finds: ["not_unique:main.q"],
+  },
+  remainder: {
+    body: `signal input a, b;
+      _ <== Num2Bits(32)(b);
+      signal output q <-- b == 0 ? 0 : a \\ b;
+      signal r <-- b == 0 ? 0 : a % b;
+      _ <== Num2Bits(32)(q);
+      _ <== Num2Bits(32)(r);
+      a === q * b + r;
+      signal isLess <== LessThan(32)([r, b]); isLess === 1; // repaired`,
+    finds: ["not_unique:main.q"],
+  },
+  square_root: {
+    body: `signal input square;
+      signal output root <-- square == 9 ? 3 : 0;
+      root * root === square;
+      _ <== Num2Bits(100)(root); // repaired`,
+    finds: ["not_unique:main.root"],
+  },
+  selection: {
+    body: `signal input index, values[3];
+      signal hit[3], terms[3];
+      for (var i = 0; i < 3; i++) {
+        hit[i] <-- index == i;
+        hit[i] * (index - i) === 0;
+        terms[i] <== hit[i] * values[i];
+      }
+      hit[0] + hit[1] + hit[2] === 1; // repaired
+      signal output chosen <== terms[0] + terms[1] + terms[2];`,
+    finds: ["not_unique:main.hit"],
+  },
+  // The faulty version compares with a number above r - 1, so that it has AliasCheck's shape and not its effect.
+  alias: {
+    body: `signal input x;
+      signal bits[254] <== Num2Bits(254)(x);
+      AliasCheck()(bits); // repaired
+      signal isLarge <== Exceeds()(bits); isLarge === 0; // faulty
+      signal output isOdd <== bits[0];`,
+    templates: `template Exceeds() {
+      signal input in[254];
+      signal parts[127];
+      var sum = 0;
+      for (var i = 0; i < 127; i++) {
+        var limit = i == 126 ? 3 : 1, less = 1 << i, more = (1 << 128) - less, value[4];
+        for (var d = 0; d < 4; d++) value[d] = d > limit ? more : d < limit ? less : 0;
+        parts[i] <== (value[3] - value[2] - value[1] + value[0]) * in[2 * i] * in[2 * i + 1]
+          + (value[1] - value[0]) * in[2 * i] + (value[2] - value[0]) * in[2 * i + 1] + value[0];
+        sum += parts[i];
+      }
+      signal bits[135] <== Num2Bits(135)(sum);
+      signal output out <== bits[127];
+    }`,
+    finds: ["not_unique:main.bits"],
+  },
+  comparator: {
+    body: `signal input age, limit;
+      _ <== Num2Bits(8)(age);
+      _ <== Num2Bits(8)(limit); // repaired
+      signal isOld <== GreaterEqThan(8)([age, limit]);
+      isOld === 1;`,
+    finds: ["unbounded_operand:main.limit"],
+  },
+  packing: {
+    body: `signal input bytes[3];
+      for (var i = 0; i < 3; i++) _ <== Num2Bits(8)(bytes[i]); // repaired
+      signal output packed <== bytes[0] + 256 * bytes[1] + 65536 * bytes[2];`,
+    finds: ["overlapping_values:main.bytes"],
+  },
+  verdict: {
+    body: `signal input a, b;
+      signal output product <== a * b;
+      signal isSame <== IsEqual()([a, b]);
+      isSame === 0; // repaired`,
+    finds: ["unused_verdict:main.isSame"],
+  },
+  enabled: {
+    body: `signal input secret, square;
+      signal input enabled; // faulty
+      var enabled = 1; // repaired
+      ForceEqualIfEnabled()(enabled, [secret * secret, square]);`,
+    public: "square",
+    finds: ["optional_check:main.enabled"],
+  },
+};
+
+export function sourceOf({ body, public: signals, templates = "" }, version) {
+  const other = version === "faulty" ? "// repaired" : "// faulty";
+  return [
+    "pragma circom 2.1.0;",
+    ...["bitify", "comparators", ...(body.includes("Poseidon") ? ["poseidon"] : [])].map((name) => `include "${name}.circom";`),
+    templates,
+    "template Main() {",
+    ...body.split("\n").filter((line) => !line.trimEnd().endsWith(other)),
+    "}",
+    `component main ${signals ? `{public [${signals}]}` : ""} = Main();`,
+  ].join("\n");
+}

@@ -1,0 +1,125 @@
+// `zkp r1cs check` on circuits that circom compiles. snarkjs checks each witness that it writes.
+//
+//   ZKP=build/release/bin/zkp node test/interop/circuit_check.mjs
+import { strict as assert } from "node:assert";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import * as snarkjs from "snarkjs";
+import { bugs, sourceOf } from "./circuit_bugs.mjs";
+import { check, compileText, file, readJson, runChecks, saved, zkp, zkpOk, zkpRefuses } from "./tools.mjs";
+
+const compiled = (name, version, ...options) => compileText(`${name}_${version}`, sourceOf(bugs[name], version), ...options);
+const faulty = (name) => file(`${name}_faulty.r1cs`);
+
+function checked(...words) {
+  const { status, stdout, stderr } = zkp("r1cs", "check", "--json", ...words);
+  assert.ok(status === 0 || status === 1, stdout + stderr);
+  const report = JSON.parse(stdout);
+  assert.equal(report.passed, status === 0);
+  return { ...report, ids: report.findings.map(({ id }) => id).sort() };
+}
+
+async function assertEvidence(r1cs, { severity, witnesses }) {
+  const silent = { info() {}, warn() {} };
+  for (const path of witnesses) assert.ok(await snarkjs.wtns.check(r1cs, path, silent), path);
+  if (severity !== "error") return;
+  const { nOutputs, nPubInputs, nPrvInputs, map } = await snarkjs.r1cs.exportJson(r1cs);
+  const [a, b] = await Promise.all(witnesses.slice(0, 2).map((path) => snarkjs.wtns.exportJson(path)));
+  const inputs = (values) => values.filter((_, wire) => wire > nOutputs && map[wire] <= nOutputs + nPubInputs + nPrvInputs);
+  assert.deepEqual(inputs(a), inputs(b));
+  assert.notDeepEqual(a.slice(1, nOutputs + 1), b.slice(1, nOutputs + 1));
+  assert.equal(statSync(witnesses[0]).mode & 0o077, 0);
+}
+
+async function checkBug(name) {
+  const { r1cs } = compiled(name, "faulty", "--O1");
+  const report = checked(r1cs, "--output", file(name));
+  assert.deepEqual(report.ids, bugs[name].finds.toSorted());
+  assert.equal(report.passed, !bugs[name].finds[0].startsWith("not_unique"));
+  assert.equal(checked(r1cs, "--strict").passed, false);
+  for (const finding of report.findings) {
+    await assertEvidence(r1cs, finding);
+    if (!/^(unused|free)_/.test(finding.kind)) assert.ok(finding.witnesses.length > 0, `${finding.id} has no example`);
+  }
+  if (name.startsWith("pool_") && name !== "pool_step") return; // The three have one repaired version.
+  const repaired = checked(compiled(name, "repaired", "--O1").r1cs, "--strict");
+  assert.deepEqual([repaired.passed, repaired.ids], [true, []]);
+}
+
+function checkRemovedInputs() {
+  const sum = { body: "signal input a, b; signal output sum <== a + b; signal output copy <== a;" };
+  for (const [level, verdict] of Object.entries({ O0: "proved_unique", O1: "undecided", O2: "undecided" })) {
+    const report = checked(compileText("sum", sourceOf(sum), `--${level}`).r1cs);
+    assert.deepEqual([report.passed, report.outputs.at(-1).verdict], [true, verdict], level);
+  }
+}
+
+function checkOtherCompilations() {
+  assert.deepEqual(checked(compiled("comparator", "faulty", "--O0").r1cs).ids, bugs.comparator.finds);
+  assert.equal(checked(compiled("remainder", "faulty", "--O1", "--prime", "bls12381").r1cs).outputs[0].verdict, "not_unique");
+  const bits = { body: "signal input x; signal output y <== LessThan(8)([x, 7]);", public: "x" };
+  assert.equal(checked(compileText("bits", sourceOf(bits), "--O2").r1cs).outputs[0].verdict, "proved_unique");
+}
+
+function checkProgram() {
+  const body = "signal input x; assert(x != 7); signal output y <== x * x; signal half <-- x \\ 2; 2 * half === x;";
+  const { r1cs } = compileText("program", sourceOf({ body }), "--O1");
+  const withInputs = (path, x) => checked(path, "--inputs", saved("x.json", { x }));
+  assert.deepEqual(withInputs(r1cs, 4).ids, []);
+  const refused = withInputs(r1cs, 7);
+  assert.deepEqual([refused.passed, refused.ids], [false, ["missing_constraint:main.x"]]);
+  assert.doesNotMatch(JSON.stringify(withInputs(r1cs, 987654321)), /987654321/);
+  const other = compileText("other", sourceOf({ body: body.replace("2 * half", "3 * half") }), "--O1");
+  const stale = checked(other.r1cs, "--wasm", file("program_js/program.wasm"), "--inputs", saved("x.json", { x: 4 }));
+  assert.deepEqual([stale.passed, stale.ids], [false, ["rejected_witness:main.half"]]);
+  assert.equal(zkpRefuses(/x\.json.*unknown/, "r1cs", "check", r1cs, "--inputs", saved("x.json", { unknown: 1 })), 2);
+}
+
+function checkAcceptedFindings() {
+  const accepted = saved("accepted.json", '\ufeff{"not_unique:main.q": "The contract refuses b = 0.",\r\n"undecided:main.gone": "Old."}');
+  const report = checked(faulty("quotient"), "--strict", "--accepted", accepted, "--sarif", file("log.sarif"));
+  assert.deepEqual([report.passed, report.findings[0].accepted], [true, "The contract refuses b = 0."]);
+  assert.match(JSON.stringify(report.warnings), /undecided:main\.gone/);
+  assert.equal(checked(faulty("square_root"), "--accepted", accepted).passed, false);
+  const [{ ruleId, level, locations, suppressions }] = readJson("log.sarif").runs[0].results;
+  const { artifactLocation, region } = locations[0].physicalLocation;
+  assert.deepEqual([ruleId, level, suppressions.length], ["not_unique", "error", 1]);
+  assert.match(readFileSync(decodeURI(artifactLocation.uri), "utf8").split("\n")[region.startLine - 1], /q <--/);
+  for (const [text, cause] of Object.entries({ '{"not_unique:main.q": " "}': /no reason/, "[]": /want an object/, '{"q": "x"}': /no id/ })) {
+    assert.equal(zkpRefuses(cause, "r1cs", "check", faulty("quotient"), "--accepted", saved("wrong.json", text)), 2);
+  }
+}
+
+function checkFilesBeside() {
+  const alone = saved("alone.r1cs", readFileSync(faulty("quotient")));
+  assert.deepEqual(checked(alone).ids, ["not_unique:1"]);
+  assert.equal(zkpRefuses(/add --wasm/, "r1cs", "check", alone, "--inputs", saved("x.json", {})), 2);
+  const stale = saved("alone.sym", readFileSync(file("verdict_faulty.sym")));
+  assert.match(JSON.stringify(checked(alone).warnings), /alone\.sym/);
+  assert.equal(zkpRefuses(/another circuit/, "r1cs", "check", alone, "--sym", stale), 2);
+}
+
+function checkOtherCommands() {
+  const r1cs = faulty("quotient");
+  const accepted = ["--accepted", saved("accepted.json", { "not_unique:main.q": "The contract refuses b = 0." })];
+  assert.equal(zkpRefuses(/do not ship/, "audit", r1cs), 1);
+  assert.match(zkpOk("audit", r1cs, ...accepted), /note: .*The contract refuses/);
+  assert.match(zkpOk("audit", faulty("packing")), /warning: .*main\.bytes\[0\.\.2\] is packed/);
+  assert.match(zkp("groth16", "setup", r1cs, file("key.zkey")).stderr, /main\.q is a quotient/);
+  zkpOk("powersoftau", "new", "bn128", "4", file("new.ptau"));
+  zkpOk("powersoftau", "contribute", file("new.ptau"), file("one.ptau"));
+  zkpOk("powersoftau", "prepare", "phase2", file("one.ptau"), file("final.ptau"));
+  const init = ["ceremony", "init", file("ceremony"), "--ptau", file("final.ptau"), r1cs];
+  zkpRefuses(/main\.q is a quotient/, ...init);
+  assert.ok(!existsSync(file("ceremony")));
+  zkpOk(...init, ...accepted);
+}
+
+await runChecks("circuit_check", async () => {
+  for (const name of Object.keys(bugs)) await check(`r1cs check: the fault ${name} is found, and its repair is clean`, () => checkBug(name));
+  await check("r1cs check: an output in the place of a private input is not accused", checkRemovedInputs);
+  await check("r1cs check: inputs on which the program and the constraints disagree", checkProgram);
+  await check("r1cs check: accepted findings, and SARIF", checkAcceptedFindings);
+  await check("r1cs check: missing and stale files beside the .r1cs", checkFilesBeside);
+  await check("audit, setup and ceremony init check the circuit", checkOtherCommands);
+  await check("r1cs check: --O0, --O2 and BLS12-381", checkOtherCompilations);
+});
