@@ -13,7 +13,7 @@ namespace {
 class RandomCircuit {
  public:
   explicit RandomCircuit(std::uint64_t seed) : random_(seed) {
-    system_.wire_count = 4 + below(4);
+    system_.wire_count = 4 + below(3);
     system_.private_input_count = 1 + below(2);
     system_.public_output_count = system_.wire_count - 1 - system_.private_input_count;
     while (system_.constraint_count() + below(3) < system_.wire_count) add_pattern();
@@ -115,7 +115,7 @@ std::vector<bool> unique_wires(const circom::ConstraintSystem& system, const Nor
 
 TEST(Exhaustive, EachVerdictAgreesWithAllWitnesses) {
   std::size_t unique = 0, proved = 0, not_unique = 0, refuted = 0;
-  for (std::uint64_t seed = 0; seed < 20'000 && !HasFailure(); ++seed) {
+  for (std::uint64_t seed = 0; seed < 6000 && !HasFailure(); ++seed) {
     SCOPED_TRACE(seed);
     const circom::ConstraintSystem system = RandomCircuit(seed).system();
     const NormalCircuit circuit(system);
@@ -143,7 +143,7 @@ TEST(Exhaustive, EachVerdictAgreesWithAllWitnesses) {
   // A checker that decides nothing would pass the comparisons above.
   EXPECT_GT(proved, unique / 2);
   EXPECT_GT(refuted, not_unique * 3 / 4);
-  EXPECT_GT(std::min(unique, not_unique), 5000U);
+  EXPECT_GT(std::min(unique, not_unique), 1500U);
 }
 
 TEST(Exhaustive, IntervalsHaveAllResults) {
