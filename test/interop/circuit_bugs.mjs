@@ -23,7 +23,13 @@ export const bugs = {
   pool_step: {
     body: pool("// repaired", "", ""),
     public: "root, withdrawn",
-    finds: ["unused_input:main.secret", "unused_input:main.siblings", "unused_input:main.isRight", "free_signal:main.left", "free_signal:main.right"],
+    finds: [
+      "unused_input:main.secret",
+      "unused_input:main.siblings",
+      "unused_input:main.isRight",
+      "free_signal:main.left",
+      "free_signal:main.right",
+    ],
   },
   pool_direction: { body: pool("", "// repaired", ""), public: "root, withdrawn", finds: ["selector_not_bit:main.isRight"] },
   pool_change: { body: pool("", "", "// repaired"), public: "root, withdrawn", finds: ["unbounded_term:main.change"] },
@@ -83,7 +89,7 @@ export const bugs = {
       var sum = 0;
       for (var i = 0; i < 127; i++) {
         var limit = i == 126 ? 3 : 1, less = 1 << i, more = (1 << 128) - less, value[4];
-        for (var d = 0; d < 4; d++) value[d] = d > limit ? more : d < limit ? less : 0;
+        for (var d = 0; d < 4; d++) value[d] = d > limit ? more : (d < limit ? less : 0);
         parts[i] <== (value[3] - value[2] - value[1] + value[0]) * in[2 * i] * in[2 * i + 1]
           + (value[1] - value[0]) * in[2 * i] + (value[2] - value[0]) * in[2 * i + 1] + value[0];
         sum += parts[i];
@@ -106,6 +112,23 @@ export const bugs = {
       for (var i = 0; i < 3; i++) _ <== Num2Bits(8)(bytes[i]); // repaired
       signal output packed <== bytes[0] + 256 * bytes[1] + 65536 * bytes[2];`,
     finds: ["overlapping_values:main.bytes"],
+  },
+  withdrawal: {
+    body: `signal input balance, amount;
+      _ <== Num2Bits(64)(balance);
+      _ <== Num2Bits(64)(amount);
+      signal isCovered <== LessEqThan(64)([amount, balance]); isCovered === 1; // repaired
+      signal output left <== balance - amount;`,
+    finds: ["unbounded_term:main.left"],
+  },
+  skip: {
+    body: `signal input secret, square;
+      signal input skip; // faulty
+      var skip = 0; // repaired
+      signal difference <== secret * secret - square;
+      difference * (1 - skip) === 0;`,
+    public: "square",
+    finds: ["optional_check:main.skip"],
   },
   verdict: {
     body: `signal input a, b;

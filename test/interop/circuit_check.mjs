@@ -53,6 +53,27 @@ function checkRemovedInputs() {
   }
 }
 
+function checkInputThatIsAnOutput() {
+  const body = `signal input amount;
+    signal output total <== amount;
+    signal output fee <-- amount \\ 128;
+    signal rest <-- amount % 128;
+    _ <== Num2Bits(32)(fee);
+    _ <== Num2Bits(7)(rest);
+    amount === fee * 128 + rest;`;
+  const { r1cs } = compileText("fee", sourceOf({ body }), "--O1");
+  for (const words of [[], ["--inputs", saved("x.json", { amount: 1000 })]]) {
+    assert.deepEqual(new Set(checked(r1cs, ...words).findings.map(({ severity }) => severity)), new Set(["undecided"]));
+  }
+}
+
+function checkTimeLimit() {
+  const body = "signal input x; var y = x; while (y != 0) y += 2; signal z <-- y; z === x * x;";
+  const words = [compileText("endless", sourceOf({ body }), "--O1").r1cs, "--inputs", saved("x.json", { x: 1 }), "--time-limit", "1"];
+  const [plain, strict] = [checked(...words), checked(...words, "--strict")];
+  assert.deepEqual([plain.timed_out, plain.passed, strict.passed], [true, true, false]);
+}
+
 function checkOtherCompilations() {
   assert.deepEqual(checked(compiled("comparator", "faulty", "--O0").r1cs).ids, bugs.comparator.finds);
   assert.equal(checked(compiled("remainder", "faulty", "--O1", "--prime", "bls12381").r1cs).outputs[0].verdict, "not_unique");
@@ -84,7 +105,11 @@ function checkAcceptedFindings() {
   const { artifactLocation, region } = locations[0].physicalLocation;
   assert.deepEqual([ruleId, level, suppressions.length], ["not_unique", "error", 1]);
   assert.match(readFileSync(decodeURI(artifactLocation.uri), "utf8").split("\n")[region.startLine - 1], /q <--/);
-  for (const [text, cause] of Object.entries({ '{"not_unique:main.q": " "}': /no reason/, "[]": /want an object/, '{"q": "x"}': /no id/ })) {
+  for (const [text, cause] of Object.entries({
+    '{"not_unique:main.q": " "}': /no reason/,
+    "[]": /want an object/,
+    '{"q": "x"}': /no id/,
+  })) {
     assert.equal(zkpRefuses(cause, "r1cs", "check", faulty("quotient"), "--accepted", saved("wrong.json", text)), 2);
   }
 }
@@ -115,8 +140,11 @@ function checkOtherCommands() {
 }
 
 await runChecks("circuit_check", async () => {
-  for (const name of Object.keys(bugs)) await check(`r1cs check: the fault ${name} is found, and its repair is clean`, () => checkBug(name));
+  for (const name of Object.keys(bugs))
+    await check(`r1cs check: the fault ${name} is found, and its repair is clean`, () => checkBug(name));
   await check("r1cs check: an output in the place of a private input is not accused", checkRemovedInputs);
+  await check("r1cs check: nor are the signals that follow from such an output", checkInputThatIsAnOutput);
+  await check("r1cs check: --strict fails if the time runs out", checkTimeLimit);
   await check("r1cs check: inputs on which the program and the constraints disagree", checkProgram);
   await check("r1cs check: accepted findings, and SARIF", checkAcceptedFindings);
   await check("r1cs check: missing and stale files beside the .r1cs", checkFilesBeside);

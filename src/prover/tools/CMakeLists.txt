@@ -30,7 +30,7 @@ if(ZKP_TESTS AND ZKP_NETWORK)  # The analysis once more, for a tiny field whose 
   file(GLOB sources CONFIGURE_DEPENDS check/analysis/*.cpp check/analysis/toy/*.cpp ../circom/constraints/*.cpp)
   list(FILTER sources EXCLUDE REGEX "/constraints/.*_test\\.cpp$")
   add_executable(prover_tools_check_toy_test ${sources})
-  target_include_directories(prover_tools_check_toy_test BEFORE PRIVATE check/analysis/toy)
+  target_include_directories(prover_tools_check_toy_test BEFORE PRIVATE ${PROJECT_SOURCE_DIR}/test/toy_field)
   target_compile_definitions(prover_tools_check_toy_test PRIVATE ZKP_CURVE=toy)
   target_compile_options(prover_tools_check_toy_test PRIVATE -O1)
   target_link_libraries(prover_tools_check_toy_test PRIVATE zkp_prover GTest::gtest_main)

@@ -22,7 +22,7 @@ struct GivenInputs {
 // The reason for each finding that a team has accepted, by the finding's id.
 using Accepted = std::map<std::string, std::string>;
 
-struct CheckOptions {
+struct SearchLimits {
   std::chrono::milliseconds time_limit = kDefaultTimeLimit;
   bool is_quick = false;  // Whether to skip the searches for examples, and for divisors that are 0.
 };
@@ -34,7 +34,7 @@ struct CheckedCircuit {
   const engine::WitnessProgram* program = nullptr;
   std::span<const GivenInputs> inputs = {};  // REQUIRES: it is empty without a program.
   Accepted accepted = {};
-  CheckOptions options = {};
+  SearchLimits options = {};
 };
 
 struct CircuitFinding {

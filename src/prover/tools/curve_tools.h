@@ -39,7 +39,7 @@ class CurveTools {
                                             audit::AuditOptions options, const Job& job) const = 0;
   // Looks for faults in a circuit. See check::check_circuit().
   virtual base::Result<check::CircuitReport> check_circuit(const check::CheckedCircuit& files,
-                                                    const Job& job) const = 0;
+                                                           const Job& job) const = 0;
   virtual base::Result<std::string> find_unused_outputs(base::ByteView mapped_r1cs) const = 0;
 
   // These are the functions of the same names in systems/groth16/formats.

@@ -75,8 +75,8 @@ base::Status save_witnesses(const CircuitCheckArguments& arguments, std::size_t 
   return {};
 }
 
-// Returns the number of findings that make the check fail.
-base::Result<std::size_t> check_and_show(CircuitCheckArguments arguments,
+// Returns why the circuit fails the check, or an empty text if it passes.
+base::Result<std::string> check_and_show(CircuitCheckArguments arguments,
                                          const cli::Environment& environment) {
   FilesToCheck& files = arguments.files;
   files.options.time_limit = std::chrono::seconds(arguments.time_limit_s);
@@ -116,14 +116,22 @@ base::Result<std::size_t> check_and_show(CircuitCheckArguments arguments,
   }
   const auto failures =
       static_cast<std::size_t>(std::ranges::count(shown.findings, true, &ShownFinding::fails));
+  const bool is_incomplete = arguments.is_strict && report.has_timed_out;
   if (cli::has_report()) {
-    cli::report("passed", failures == 0);
+    cli::report("passed", failures == 0 && !is_incomplete);
     report_check(shown);
   } else if (sarif.messages() == stdout) {
     print_check(shown);
   }
   std::fflush(stdout);
-  return failures;
+  if (failures > 0) {
+    return fmt::format(
+        "the check has failed because of {} finding{}. Repair the circuit, or accept a harmless "
+        "finding with --accepted",
+        failures, failures == 1 ? "" : "s");
+  }
+  return std::string(
+      is_incomplete ? "the time ran out, which --strict does not allow. Raise --time-limit" : "");
 }
 
 }  // namespace
@@ -136,16 +144,11 @@ void add_circuit_check_command(CLI::App& r1cs, cli::Chosen& chosen) {
       declare_circuit_check,
       [&chosen](const CircuitCheckArguments& arguments,
                 const cli::Environment& environment) -> base::Status {
-        const auto failures = check_and_show(arguments, environment);
-        chosen.status_of = [status = failures.ok() ? 1 : 2](const base::Error&) { return status; };
-        if (!failures.ok()) return failures.error();
-        if (*failures == 0) return {};
-        return about_file(arguments.files.r1cs,
-                          {base::ErrorCode::failed_precondition,
-                           fmt::format("the check has failed because of {} finding{}. Repair the "
-                                       "circuit, or accept a harmless "
-                                       "finding with --accepted",
-                                       *failures, *failures == 1 ? "" : "s")});
+        const auto failure = check_and_show(arguments, environment);
+        chosen.status_of = [status = failure.ok() ? 1 : 2](const base::Error&) { return status; };
+        if (!failure.ok()) return failure.error();
+        if (failure->empty()) return {};
+        return about_file(arguments.files.r1cs, {base::ErrorCode::failed_precondition, *failure});
       });
 }
 

@@ -20,7 +20,7 @@ std::string given_or_found(const std::string& given, std::initializer_list<std::
 }
 
 base::Result<tools::check::CircuitReport> check_with(const FilesToCheck& files, base::ByteView r1cs,
-                                              const prover::Job& job) {
+                                                     const prover::Job& job) {
   const tools::CurveTools& tools = tools_of_file(r1cs);
   tools::check::CheckedCircuit circuit{.r1cs = r1cs, .options = files.options};
   if (!files.accepted.empty()) {
@@ -65,8 +65,9 @@ void add_accepted_option(CLI::App& command, std::string& path) {
       ->check(cli::refuse_empty);
 }
 
-base::Result<tools::check::CircuitReport> check_circuit(const FilesToCheck& given, base::ByteView r1cs,
-                                                 const prover::Job& job) {
+base::Result<tools::check::CircuitReport> check_circuit(const FilesToCheck& given,
+                                                        base::ByteView r1cs,
+                                                        const prover::Job& job) {
   const std::filesystem::path path(with_extension(given.r1cs, "wasm"));
   const std::filesystem::path in_folder =
       path.parent_path() / (path.stem().string() + "_js") / path.filename();
@@ -107,9 +108,10 @@ base::Status audit_circuit(const FilesToCheck& files, base::ByteView r1cs, const
   const tools::audit::AuditedFile file{files.r1cs, {}};
   // The audit has findings of its own for public signals that are in no constraint.
   const auto repeats = [&](const tools::check::CircuitFinding& finding) {
-    const char* kind = finding.severity == Level::error ? "unused_output" : "unused_signal";
-    return finding.is_unused_public_signal &&
-           std::ranges::count(report.findings, kind, &tools::audit::Finding::kind) > 0;
+    const auto is_own = [](const auto& other) {
+      return other.kind == "unused_output" || other.kind == "unused_signal";
+    };
+    return finding.is_unused_public_signal && std::ranges::any_of(report.findings, is_own);
   };
   for (const tools::check::CircuitFinding& finding : found->findings) {
     const std::string text =
@@ -133,8 +135,9 @@ base::Status audit_circuit(const FilesToCheck& files, base::ByteView r1cs, const
                                          files.r1cs, proved, found->outputs.size()));
   }
   if (found->has_timed_out)
-    report.not_checked.emplace_back(
-        "Some faults of the circuit, for lack of time. Run `zkp r1cs check --time-limit`.");
+    report.warning(
+        "incomplete", file,
+        "the time for the check of the circuit ran out. Run `zkp r1cs check --time-limit SECONDS`");
   return {};
 }
 

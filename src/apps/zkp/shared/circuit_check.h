@@ -12,14 +12,15 @@ struct FilesToCheck {
   std::vector<std::string> inputs = {};
   bool reduce_inputs = false;
   std::string accepted = {};  // The file with accepted findings, if there is one.
-  tools::check::CheckOptions options = {};
+  tools::check::SearchLimits options = {};
 };
 
 void add_accepted_option(CLI::App& command, std::string& path);
 
 // Errors name the file. A file that was only found, and is of another circuit, is left out with a warning.
-base::Result<tools::check::CircuitReport> check_circuit(const FilesToCheck& files, base::ByteView r1cs,
-                                                 const prover::Job& job);
+base::Result<tools::check::CircuitReport> check_circuit(const FilesToCheck& files,
+                                                        base::ByteView r1cs,
+                                                        const prover::Job& job);
 
 // Adds the circuit's findings to an audit. A circuit above the checker's limits counts as not checked.
 base::Status audit_circuit(const FilesToCheck& files, base::ByteView r1cs, const prover::Job& job,

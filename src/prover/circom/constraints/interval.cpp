@@ -63,8 +63,9 @@ FieldInterval operator*(const Fr& factor, const FieldInterval& a) {
 // The product is a.low b.low + a.low t + b.low s + s t, for offsets s and t. As long as that does
 // not go around the field, it is bilinear in integers, and has its extremes at the corners.
 FieldInterval operator*(const FieldInterval& a, const FieldInterval& b) {
-  const FieldInterval rough = FieldInterval::point(a.low * b.low) + a.low * FieldInterval{{}, b.spread} +
-                         b.low * FieldInterval{{}, a.spread} + FieldInterval{{}, a.spread * b.spread};
+  const FieldInterval rough =
+      FieldInterval::point(a.low * b.low) + a.low * FieldInterval{{}, b.spread} +
+      b.low * FieldInterval{{}, a.spread} + FieldInterval{{}, a.spread * b.spread};
   if (!rough.is_known()) return {};
   const auto offset = [&](const Fr& corner) { return Capped::of(corner - rough.low); };
   const auto [min, max] = std::minmax({offset(a.low * b.low), offset(a.low * b.high()),

@@ -131,11 +131,12 @@ class RangeProver {
   }
 
   [[nodiscard]] FieldInterval solve(const Constraint& row, std::uint32_t wire,
-                               std::span<const std::uint32_t> wires) const {
+                                    std::span<const std::uint32_t> wires) const {
     const Fr in_a = coefficient_of(wire, row.a), in_b = coefficient_of(wire, row.b);
     const Fr in_c = coefficient_of(wire, row.c);
     if (in_a.is_zero() && in_b.is_zero()) {
-      return in_c.is_zero() ? FieldInterval() : solve_for_result(row, quick_inverse(in_c), wire, wires);
+      return in_c.is_zero() ? FieldInterval()
+                            : solve_for_result(row, quick_inverse(in_c), wire, wires);
     }
     if (in_a.is_zero() || in_b.is_zero()) {
       const FieldInterval factor = interval_of(in_a.is_zero() ? row.a : row.b, Fr::one(), wire);
@@ -157,7 +158,7 @@ class RangeProver {
 
   // Bounds `scale` times the terms of all wires but `without`.
   [[nodiscard]] FieldInterval interval_of(Combination terms, const Fr& scale,
-                                     std::uint32_t without) const {
+                                          std::uint32_t without) const {
     FieldInterval sum = FieldInterval::point({});
     for (const Term& term : terms) {
       if (term.wire != without) sum = sum + term.coefficient * scale * ranges_[term.wire];
@@ -168,12 +169,13 @@ class RangeProver {
 
   // The next three functions bound the wire as scale * (a * b - c), without its own terms.
   [[nodiscard]] FieldInterval solve_for_result(const Constraint& row, const Fr& scale,
-                                          std::uint32_t wire,
-                                          std::span<const std::uint32_t> wires) const {
+                                               std::uint32_t wire,
+                                               std::span<const std::uint32_t> wires) const {
     const FieldInterval exact = solve_by_cases(row, scale, wire, wires);
     if (exact.is_known()) return exact;
     if (row.a.empty() || row.b.empty()) return interval_of(row.c, -scale, wire);
-    const FieldInterval a = interval_of(row.a, Fr::one(), wire), b = interval_of(row.b, Fr::one(), wire);
+    const FieldInterval a = interval_of(row.a, Fr::one(), wire),
+                        b = interval_of(row.b, Fr::one(), wire);
     const bool a_selects = a.spread < b.spread;
     const FieldInterval& selector = a_selects ? a : b;
     if (selector.spread < Capped{{2}} && is_short(row)) {  // A multiplexer gives one of its inputs.
@@ -190,7 +192,7 @@ class RangeProver {
 
   // Bounds the wire if one factor has this value. Terms of one wire may then cancel each other.
   [[nodiscard]] FieldInterval solve_with_factor(const Fr& factor, Combination other, Combination c,
-                                           const Fr& scale, std::uint32_t wire) const {
+                                                const Fr& scale, std::uint32_t wire) const {
     std::vector<Term> terms(c.begin(), c.end());
     const std::size_t searched = std::min(terms.size(), kMaxTermsOfCases);
     for (const Term& term : other) {
@@ -205,8 +207,8 @@ class RangeProver {
   // Tries all values of the other wires. SHA-256's XOR of x, y and z has a wire for y z, and is only
   // a bit because that wire is not free. So cases that violate the wires' own constraints are skipped.
   [[nodiscard]] FieldInterval solve_by_cases(const Constraint& row, const Fr& scale,
-                                        std::uint32_t solved,
-                                        std::span<const std::uint32_t> wires) const {
+                                             std::uint32_t solved,
+                                             std::span<const std::uint32_t> wires) const {
     if (!is_short(row)) return {};
     std::size_t cases = 1;
     std::vector<std::uint32_t> known;
@@ -281,8 +283,9 @@ ValueRange small_range_of(const FieldInterval& interval) {
 
 }  // namespace
 
-std::vector<FieldInterval> prove_intervals(const ConstraintSystem& system, const Incidence& incidence,
-                                      const std::stop_token& stop) {
+std::vector<FieldInterval> prove_intervals(const ConstraintSystem& system,
+                                           const Incidence& incidence,
+                                           const std::stop_token& stop) {
   return RangeProver(system, incidence).run(stop);
 }
 

@@ -10,8 +10,9 @@ namespace zkp::prover::circom::inline ZKP_CURVE {
 
 // Returns an interval for each wire that holds in every witness which satisfies the system. Nothing
 // is guessed. The time is about linear in the number of terms. After a stop request, less is known.
-std::vector<FieldInterval> prove_intervals(const ConstraintSystem& system, const Incidence& incidence,
-                                      const std::stop_token& stop = {});
+std::vector<FieldInterval> prove_intervals(const ConstraintSystem& system,
+                                           const Incidence& incidence,
+                                           const std::stop_token& stop = {});
 
 // Returns those of the intervals that are small. REQUIRES: each term names an existing wire.
 WireRanges prove_ranges(const ConstraintSystem& system, const std::stop_token& stop = {});

@@ -8,7 +8,7 @@
 #include "prover/tools/check/analysis/evidence.h"
 #include "prover/tools/check/analysis/hazards.h"
 #include "prover/tools/check/findings.h"
-#include "prover/tools/check/given_inputs.h"
+#include "prover/tools/check/removed_inputs.h"
 #include "prover/tools/explain/fit.h"
 
 namespace zkp::prover::tools::check::inline ZKP_CURVE {
@@ -42,19 +42,33 @@ const Kind& kind_of_pair(Doubt::Kind kind) {
 }
 
 const Kind& kind_of_hazard(Hazard::Kind kind) {
-  using namespace kinds;
-  static constexpr std::array kInOrder{&kUnusedInput,    &kUnboundedOperand,  &kUnboundedTerm,
-                                       &kSelectorNotBit, &kOverlappingValues, &kAliasedBits,
-                                       &kUnusedVerdict,  &kOptionalCheck};
-  return *kInOrder[static_cast<std::size_t>(kind)];
+  switch (kind) {
+    case Hazard::Kind::unused_input:
+      return kinds::kUnusedInput;
+    case Hazard::Kind::unbounded_operand:
+      return kinds::kUnboundedOperand;
+    case Hazard::Kind::unbounded_term:
+      return kinds::kUnboundedTerm;
+    case Hazard::Kind::selector_not_bit:
+      return kinds::kSelectorNotBit;
+    case Hazard::Kind::overlapping_values:
+      return kinds::kOverlappingValues;
+    case Hazard::Kind::aliased_bits:
+      return kinds::kAliasedBits;
+    case Hazard::Kind::unused_verdict:
+      return kinds::kUnusedVerdict;
+    case Hazard::Kind::optional_check:
+      return kinds::kOptionalCheck;
+  }
+  ZKP_ASSERT(false);
 }
 
 // Turns the results of the analysis into findings, one step after the other.
 class CircuitChecker {
  public:
   CircuitChecker(const circom::ConstraintSystem& system, const NormalCircuit& circuit,
-          const Uniqueness& uniqueness, const RemovedInputs& removed, SignalNames& names,
-          WorkMeter& effort)
+                 const Uniqueness& uniqueness, const RemovedInputs& removed, SignalNames& names,
+                 WorkMeter& effort)
       : system_(system),
         circuit_(circuit),
         uniqueness_(uniqueness),
@@ -90,7 +104,7 @@ class CircuitChecker {
   }
 
   void search_second_witnesses(bool is_quick) {
-    if (removed_.may_be_anywhere) return;
+    if (removed_.may_be_anywhere()) return;
     evidence_.examine_doubts([&](Wire wire) { return names_.place_of(label(wire)); });
     if (!is_quick) evidence_.force_divisors_to_zero();
     for (WitnessPair& pair : evidence_.take_pairs()) {
@@ -108,19 +122,23 @@ class CircuitChecker {
     }
     for (const auto& [place, loose] : evidence_.loose_wires()) {
       // After --O2, the search fails far from a wire even if the constraints determine it.
-      if (refuted_places_.contains(place) ||
-          (removed_.may_be_optimised && !loose.has_second_witness))
-        continue;
+      if (refuted_places_.contains(place) || (is_optimised_ && !loose.has_second_witness)) continue;
       findings_.add_in_template(kinds::kFreeSignal, label(loose.wire));
     }
   }
 
   void find_warnings(bool is_quick) {
     constexpr int kMaxExamples = 8;
-    const auto stand_ins =
-        std::ranges::count(uniqueness_.doubts, Doubt::Kind::stand_in, &Doubt::kind);
-    if (!removed_.may_be_anywhere && std::ssize(removed_.labels) > stand_ins) {
-      for (const std::uint64_t input : removed_.labels)
+    std::size_t open_stand_ins = 0;
+    for (const Wire output : removed_.stand_ins()) {
+      const Wire wire = circuit_.term_of(output).wire;
+      if (uniqueness_.is_proved(wire)) continue;
+      ++open_stand_ins;
+      if (circuit_.rows_of(wire).empty())
+        count_if_unused(wire, findings_.add_at_use(kinds::kUnusedOutput, output));
+    }
+    if (!is_optimised_ && removed_.labels().size() > open_stand_ins) {
+      for (const std::uint64_t input : removed_.labels())
         findings_.add_at_use(kinds::kUnusedInput, input);
     }
     int examples = 0;
@@ -161,7 +179,8 @@ class CircuitChecker {
     }
     std::set<Wire> dropped;
     for (const auto& [use, wires] : unused) {
-      if (!effort_.is_over() && 2 * wires.size() < names_.count_with_use_of(label(wires[0])))
+      if (effort_.time_left().count() > 0 &&
+          4 * wires.size() <= names_.count_with_use_of(label(wires[0])))
         dropped.insert(wires.begin(), wires.end());
     }
     std::erase_if(hazards, [&](const Hazard& hazard) { return dropped.contains(hazard.wire); });
@@ -182,7 +201,7 @@ class CircuitChecker {
   // An input without a wire cannot be fixed, and the program may have refused its value.
   void try_refused_inputs(const ProgramRun& run) {
     const std::uint64_t first_input = std::uint64_t{system_.public_output_count} + 1;
-    bool can_fix_all = !run.values.empty() && removed_.labels.empty();
+    bool can_fix_all = !run.values.empty() && removed_.labels().empty();
     Combination fixed;
     for (Wire wire = 1; can_fix_all && wire < system_.wire_count; ++wire) {
       if (!is_input_wire(system_, wire)) continue;
@@ -212,22 +231,24 @@ class CircuitChecker {
       return;
     }
     const Doubt& doubt = uniqueness_.doubts[cause];
-    const Kind& kind =
-        doubt.kind == Doubt::Kind::stand_in ? kinds::kUndecidedStandIn
-        : removed_.may_be_optimised && system_.label_count > 2 * std::uint64_t{system_.wire_count}
-            ? kinds::kUndecidedOptimised
-        : doubt.kind == Doubt::Kind::quotient ? kinds::kUndecidedDivisor
-        : removed_.may_be_optimised           ? kinds::kUndecidedOptimised
-        : evidence_.has_witness()             ? kinds::kUndecidedOther
-                                              : kinds::kUndecidedWithoutInputs;
-    findings_.add_in_template(kind, label(doubt.wire)).outputs.insert(output + 1);
+    findings_.add_in_template(kind_of_undecided(doubt, output), label(doubt.wire))
+        .outputs.insert(output + 1);
+  }
+
+  [[nodiscard]] const Kind& kind_of_undecided(const Doubt& doubt, std::size_t output) const {
+    if (is_optimised_) return kinds::kUndecidedOptimised;
+    if (doubt.kind == Doubt::Kind::quotient) return kinds::kUndecidedDivisor;
+    if (doubt.kind == Doubt::Kind::stand_in || removed_.may_be_anywhere() ||
+        std::ranges::binary_search(removed_.stand_ins(), output + 1))
+      return kinds::kUndecidedStandIn;
+    return evidence_.has_witness() ? kinds::kUndecidedOther : kinds::kUndecidedWithoutInputs;
   }
 
   void list_not_checked(const CheckedCircuit& files) {
     std::vector<std::string>& list = report_.not_checked;
     if (report_.has_timed_out)
       list.emplace_back("Whatever the time limit has cut off, which includes warnings.");
-    if (removed_.may_be_optimised && system_.label_count > 2 * std::uint64_t{system_.wire_count})
+    if (is_optimised_)
       list.emplace_back(
           "Most patterns of warnings, which --O2 hides. Compile the circuit with --O1 for this "
           "check.");
@@ -245,6 +266,7 @@ class CircuitChecker {
   const NormalCircuit& circuit_;
   const Uniqueness& uniqueness_;
   const RemovedInputs& removed_;
+  const bool is_optimised_ = simplification_of(system_) == Simplification::linear;
   SignalNames& names_;
   WorkMeter& effort_;
   WitnessCollector evidence_;
@@ -271,15 +293,18 @@ base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job
     ZKP_CHECK(explain::fit_symbols(symbols, system));
   }
   SignalNames names(symbols);
-  ZKP_TRY(std::vector<ProgramRun> runs, run_program(files, system, job));
-  RemovedInputs removed(system, runs);
-  if (files.program != nullptr) removed.rule_out_stand_ins(*files.program, system, symbols, job);
+  ZKP_TRY(std::vector<ProgramRun> runs, run_program(files, system, effort, job));
+  RemovedInputs removed(system);
+  const auto run_again = [&](unsigned seed) {
+    return run_on_random_inputs(*files.program, system, symbols, seed, effort, job);
+  };
+  if (files.program != nullptr) removed.rule_out_stand_ins(runs, run_again, effort);
 
   ZKP_CHECK(begin_step(0.1, "ranges"));
   const NormalCircuit circuit(system, job.stop);
   ZKP_CHECK(begin_step(0.25, "proof of uniqueness"));
   std::vector<Wire> stand_ins;
-  for (const Wire output : removed.stand_ins) stand_ins.push_back(circuit.term_of(output).wire);
+  for (const Wire output : removed.stand_ins()) stand_ins.push_back(circuit.term_of(output).wire);
   const Uniqueness uniqueness = prove_unique(circuit, stand_ins, effort);
 
   ZKP_CHECK(begin_step(0.4, "second witnesses"));

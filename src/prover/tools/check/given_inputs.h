@@ -1,11 +1,12 @@
 #pragma once
 
 #include "prover/tools/check/analysis/circuit.h"
+#include "prover/tools/check/analysis/effort.h"
 #include "prover/tools/circuit_report.h"
 
 namespace zkp::prover::tools::check::inline ZKP_CURVE {
 
-// What the witness program makes of the inputs in one file.
+// What the witness program makes of one set of inputs.
 struct ProgramRun {
   std::string file;
   std::optional<circom::Witness> witness;  // It is empty if the program refuses the inputs.
@@ -13,26 +14,17 @@ struct ProgramRun {
   base::SecretVector<math::Uint256> values;
 };
 
-// Fails if the program is of another circuit, or if inputs have wrong names or sizes.
+// Runs the program on the user's inputs, as far as the time allows. Fails if the program is of another
+// circuit, or if inputs have wrong names or sizes.
 base::Result<std::vector<ProgramRun>> run_program(const CheckedCircuit& files,
                                                   const circom::ConstraintSystem& system,
-                                                  const Job& job);
+                                                  WorkMeter& effort, const Job& job);
 
-// What circom's simplification has left of the private inputs. It drops an input that is in no
-// constraint, but also one that it has replaced with other signals, and the files do not say which.
-struct RemovedInputs {
-  RemovedInputs(const circom::ConstraintSystem& system, std::span<const ProgramRun> runs);
-  // Runs the program of a small circuit on random inputs. An output that is no linear function of the
-  // other outputs and the inputs cannot stand for an input.
-  void rule_out_stand_ins(const engine::WitnessProgram& program,
-                          const circom::ConstraintSystem& system,
-                          std::span<const circom::Symbol> symbols, const Job& job);
-
-  std::vector<std::uint64_t> labels;
-  bool may_be_optimised;  // Whether the file looks like a result of --O2.
-  // Whether any wire may stand for an input, so that two witnesses need not have the same inputs.
-  bool may_be_anywhere;
-  std::vector<Wire> stand_ins;  // Otherwise, only these outputs may.
-};
+// Runs the program on seeded random inputs. Returns nothing if it refuses them.
+// REQUIRES: the symbols and the program fit the system.
+std::optional<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& program,
+                                               const circom::ConstraintSystem& system,
+                                               std::span<const circom::Symbol> symbols,
+                                               unsigned seed, WorkMeter& effort, const Job& job);
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -57,18 +57,23 @@ inline constexpr Kind kFreeSignal{"free_signal", warning,
                                   "No constraint determines {0}. A prover can choose it, and so "
                                   "bypass what it should be computed from.",
                                   kConstrainIt};
+inline constexpr Kind kUnusedOutput{"free_signal", warning,
+                                    "No constraint has the output {0}. Unless it merely repeats "
+                                    "private inputs, a prover can give it any value.",
+                                    kConstrainIt};
 inline constexpr Kind kUnusedInput{
     "unused_input", warning,
-    "No output and no check depends on {0}. A proof says nothing about it.",
+    "No output and no check of the compiled circuit depends on {0}. A proof says nothing about it.",
     "Look for a <-- or an assert() that uses it, and for a result that nothing constrains. If a "
-    "public input only names a recipient, constrain its square."};
+    "public input only names a recipient, constrain its square. If a private input is constrained "
+    "to equal another signal, --O0 keeps it."};
 inline constexpr Kind kUnboundedOperand{
     "unbounded_operand", warning,
     "{0} is compared, but has no range check. A prover can use a number just below the field's "
     "prime, which passes as a small one.",
     "Pass both operands of a comparator through Num2Bits first."};
 inline constexpr Kind kUnboundedTerm{"unbounded_term", warning,
-                                     "{0} is added to amounts with range checks, but has none. A "
+                                     "{0} is a term in a sum of amounts, but has no range check. A "
                                      "prover can make it negative, and the other amounts larger.",
                                      "Pass each term of the sum through Num2Bits."};
 inline constexpr Kind kSelectorNotBit{
@@ -90,8 +95,8 @@ inline constexpr Kind kUnusedVerdict{"unused_verdict", warning,
                                      "prover need not pass that comparison.",
                                      "Constrain the result, for example with === 1."};
 inline constexpr Kind kOptionalCheck{"optional_check", warning,
-                                     "The private input {0} multiplies a check. A prover can set "
-                                     "it to 0, which switches the check off.",
+                                     "The private input {0} multiplies a check. A prover can make "
+                                     "that factor 0, which switches the check off.",
                                      "Pass the constant 1, or derive it from a public signal."};
 
 inline constexpr const char* kUndecidedMessage =
@@ -111,8 +116,8 @@ inline constexpr Kind kUndecidedOptimised{
     "Compile the circuit with --O1 for this check, because --O2 mixes its constraints."};
 inline constexpr Kind kUndecidedStandIn{
     "undecided", undecided,
-    "No constraint determines {0}, but circom may have put it in the place of a private input. "
-    "That leaves {1} undecided.",
+    "The proof that the inputs determine {1} stopped at {0}. circom has removed private inputs, "
+    "and may have put other signals in their place.",
     "Compile the circuit with --O0 for this check, so that all inputs keep their wires."};
 inline constexpr Kind kUndecidedInTime{
     "undecided", undecided, "The time ran out before {0} was decided.", "Raise --time-limit."};

@@ -179,7 +179,7 @@ class ThisCurveTools final : public CurveTools {
     return audit::audit(files, options, job);
   }
   base::Result<check::CircuitReport> check_circuit(const check::CheckedCircuit& files,
-                                            const Job& job) const override {
+                                                   const Job& job) const override {
     return check::check_circuit(files, job);
   }
   base::Result<std::string> find_unused_outputs(base::ByteView mapped_r1cs) const override {

@@ -74,7 +74,7 @@ Term NormalCircuit::term_of(Wire original) const {
 }
 
 void NormalCircuit::read_row(const circom::ConstraintSystem& original, std::size_t row,
-                       Sides& sides) const {
+                             Sides& sides) const {
   const std::array given{original.a.row(row), original.b.row(row), original.c.row(row)};
   for (std::size_t side = 0; side < 3; ++side) {
     sides[side].clear();

@@ -22,7 +22,8 @@ struct RowTerms {
 class NormalCircuit {
  public:
   // REQUIRES: each term names an existing wire, and the header's counts fit the number of labels.
-  explicit NormalCircuit(const circom::ConstraintSystem& original, const std::stop_token& stop = {});
+  explicit NormalCircuit(const circom::ConstraintSystem& original,
+                         const std::stop_token& stop = {});
 
   [[nodiscard]] Wire wire_count() const { return system_.wire_count; }
   [[nodiscard]] Row row_count() const { return static_cast<Row>(system_.constraint_count()); }

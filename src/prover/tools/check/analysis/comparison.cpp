@@ -48,9 +48,11 @@ bool shows_excess(std::span<const BitTable> tables, std::size_t place) {
   const Fr half = Fr::from_u64(2).power(place), modulus = half.doubled();
   const auto summand = [&](std::size_t group, unsigned digit) {
     const Capped rest = low_bits(Capped::of(tables[group].values[digit]), place + 1);
-    return FieldInterval::point(rest.element() - (math::bit_of(rest.limbs, place) ? modulus : Fr()));
+    return FieldInterval::point(rest.element() -
+                                (math::bit_of(rest.limbs, place) ? modulus : Fr()));
   };
-  std::vector<FieldInterval> below{FieldInterval::point({})};  // What the groups below each group can add.
+  std::vector<FieldInterval> below{
+      FieldInterval::point({})};  // What the groups below each group can add.
   for (std::size_t group = 0; group < tables.size(); ++group) {
     below.push_back(below.back() + hull(hull(summand(group, 0), summand(group, 1)),
                                         hull(summand(group, 2), summand(group, 3))));

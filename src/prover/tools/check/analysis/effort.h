@@ -11,7 +11,8 @@ namespace zkp::prover::tools::check {
 class WorkMeter {
  public:
   using Clock = std::chrono::steady_clock;
-  explicit WorkMeter(Clock::time_point deadline = Clock::time_point::max(), std::stop_token stop = {})
+  explicit WorkMeter(Clock::time_point deadline = Clock::time_point::max(),
+                     std::stop_token stop = {})
       : deadline_(deadline), stop_(std::move(stop)) {}
 
   void spend(std::size_t terms) {
@@ -20,6 +21,13 @@ class WorkMeter {
     if (spent_ < next_reading_) return;
     next_reading_ = spent_ + kTermsPerReading;
     is_over_ = stop_.stop_requested() || Clock::now() >= deadline_;
+  }
+  // Reads the clock, for work that is not counted in terms.
+  std::chrono::milliseconds time_left() {
+    next_reading_ = 0;
+    spend(0);
+    return is_over_ ? std::chrono::milliseconds(0)
+                    : std::chrono::ceil<std::chrono::milliseconds>(deadline_ - Clock::now());
   }
   [[nodiscard]] std::uint64_t spent() const { return spent_; }
   // Returns whether the time has run out, or a stop was requested.

@@ -8,8 +8,9 @@ constexpr std::uint64_t kMaxBytesOfPairs = 256 << 20, kMaxPairs = 256;
 
 }  // namespace
 
-WitnessCollector::WitnessCollector(const circom::ConstraintSystem& system, const NormalCircuit& circuit,
-                   const Uniqueness& uniqueness, WorkMeter& effort)
+WitnessCollector::WitnessCollector(const circom::ConstraintSystem& system,
+                                   const NormalCircuit& circuit, const Uniqueness& uniqueness,
+                                   WorkMeter& effort)
     : system_(system),
       circuit_(circuit),
       uniqueness_(uniqueness),
@@ -62,10 +63,15 @@ bool WitnessCollector::is_wanted(const Doubt& doubt) const {
          (caused_[index] > 0 || (is_sample_[index] && !pair_counts_.contains(places_[index])));
 }
 
-bool WitnessCollector::record(std::span<const Fr> first, bool is_valid, const Search::Variant& variant) {
+bool WitnessCollector::record(std::span<const Fr> first, bool is_valid,
+                              const Search::Variant& variant) {
   const Doubt& doubt = variant.doubt;
   const std::uint32_t place = places_[index_of(doubt)];
   const bool is_whole = is_valid && !variant.values.empty();
+  // Witnesses that differ in a stand-in may differ in the input that it stands for.
+  const auto differs = [&](Wire wire) { return first[wire] != variant.values[wire]; };
+  if (!variant.values.empty() && std::ranges::any_of(uniqueness_.stand_ins, differs))
+    return !may_go_on();
   if (doubt.kind == Doubt::Kind::free) {
     LooseWire& loose = loose_.try_emplace(place, doubt.wire, false).first->second;
     loose.has_second_witness = loose.has_second_witness || is_whole;

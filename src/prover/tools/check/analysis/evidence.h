@@ -22,7 +22,7 @@ class WitnessCollector {
   using PlaceOf = std::function<std::uint32_t(Wire)>;
   // REQUIRES: the arguments outlive this object.
   WitnessCollector(const circom::ConstraintSystem& system, const NormalCircuit& circuit,
-           const Uniqueness& uniqueness, WorkMeter& effort);
+                   const Uniqueness& uniqueness, WorkMeter& effort);
 
   // REQUIRES: the witness satisfies the constraints.
   void add_witness(const circom::Witness& witness) {

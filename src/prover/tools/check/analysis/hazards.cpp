@@ -1,5 +1,7 @@
 #include "prover/tools/check/analysis/hazards.h"
 
+#include <map>
+
 #include "prover/tools/check/analysis/comparison.h"
 #include "prover/tools/check/analysis/data_flow.h"
 
@@ -9,6 +11,12 @@ namespace {
 using enum Hazard::Kind;
 
 bool has_unit_coefficient(const Term& term) { return term.coefficient.squared().is_one(); }
+
+bool is_power_of_ten(const Capped& number) {
+  Capped power{{1}};
+  while (power < number) power = power * Capped{{10}};
+  return power == number;
+}
 
 class HazardFinder {
  public:
@@ -55,6 +63,34 @@ class HazardFinder {
     return plus(terms, -coefficient_of(wire, terms) * inverse_of(coefficient_of(wire, sum)), sum);
   }
 
+  // Expands all wires, as long as the sum stays short. Constant wires become part of the constant.
+  [[nodiscard]] Combination fully_expanded(Combination terms) const {
+    constexpr std::size_t kMaxRounds = 6, kMaxTerms = 12;
+    for (std::size_t round = 0; round < kMaxRounds && terms.size() <= kMaxTerms; ++round) {
+      for (const Term& term : Combination(terms)) terms = expanded(terms, term.wire);
+    }
+    return with_constants_folded(std::move(terms));
+  }
+  [[nodiscard]] Combination with_constants_folded(Combination terms) const {
+    for (Term& term : terms) {
+      if (circuit_.range(term.wire).is_point())
+        term = {0, term.coefficient * circuit_.range(term.wire).low};
+    }
+    tidy(terms);
+    return terms;
+  }
+  // Returns whether the wire is a difference that a comparator keeps from being negative.
+  [[nodiscard]] bool is_compared_difference(Wire wire) const {
+    const Combination difference = fully_expanded({{wire, Fr::one()}});
+    if (difference.empty()) return false;
+    const auto [begin, end] = compared_.equal_range(difference.back().wire);
+    return std::any_of(begin, end, [&](const auto& entry) {
+      const auto& [sum, range] = entry.second;
+      const Fr factor = difference.back().coefficient * inverse_of(sum.back().coefficient);
+      return (factor * range + circuit_.range_of(plus(difference, -factor, sum))).is_natural();
+    });
+  }
+
   // A public input is bound to the proof, so its square is the usual way to say that this is all.
   void check_use(Wire input) {
     if (flow_.reaches_check(input) || flow_.reaches_output(input) ||
@@ -65,19 +101,32 @@ class HazardFinder {
 
   // Finds a private input that multiplies a value which must be 0, and that nothing else ties down.
   void check_switch(Wire input) {
-    if (circuit_.is_public(input) || flow_.is_hashed(input) || flow_.reaches_output(input) ||
-        !circuit_.range(input).contains({}))
-      return;
-    bool disables_a_check = false;
-    for (const Row index : circuit_.rows_of(input)) {
-      const auto [a, b, c] = circuit_.row(index);
-      if (circuit_.makes_bit(index) || flow_.only_derives(index)) continue;
-      const bool is_factor =
-          (a.size() == 1 && a[0].wire == input) || (b.size() == 1 && b[0].wire == input);
-      if (!c.empty() || !is_factor) return;
-      disables_a_check = true;
+    if (circuit_.is_public(input) || flow_.is_hashed(input) || flow_.reaches_output(input)) return;
+    std::vector<Row> rows(circuit_.rows_of(input).begin(), circuit_.rows_of(input).end());
+    for (const Row row :
+         circuit_.some_rows_of(input)) {  // A wire such as 1 - skip is the same switch.
+      if (!circuit_.row(row).is_linear() || circuit_.wires_of(row).size() != 2) continue;
+      const Wire other = circuit_.wires_of(row)[circuit_.wires_of(row)[0] == input ? 1 : 0];
+      if (circuit_.is_input(other)) return;
+      rows.insert(rows.end(), circuit_.some_rows_of(other).begin(),
+                  circuit_.some_rows_of(other).end());
     }
-    if (disables_a_check) add(optional_check, input, Fr());
+    std::optional<Fr> off;
+    for (const Row index : rows) {
+      const RowTerms row = circuit_.row(index);
+      if (circuit_.makes_bit(index) || flow_.only_derives(index)) continue;
+      if (!row.c.empty()) return;
+      std::size_t factors = 0;
+      for (const Terms factor : {row.a, row.b}) {
+        const Combination line = expanded(factor, factor.back().wire);
+        if (without_constant(line).size() != 1 || line.back().wire != input) continue;
+        ++factors;
+        off = -coefficient_of(0, line) * inverse_of(line.back().coefficient);
+      }
+      // A factor such as index - 5 selects among checks, and is no switch.
+      if (factors != 1 || !FieldInterval::bit().contains(*off)) return;
+    }
+    if (off && circuit_.range(input).contains(*off)) add(optional_check, input, off);
   }
 
   // Finds s (y - x) + x, and (1 - s) x + s y, for an input s that need not be a bit.
@@ -85,7 +134,9 @@ class HazardFinder {
     if (result_of_zero_test(circuit_, index) != kNone) return;
     const RowTerms row = circuit_.row(index);
     for (const auto& [factor, other] : {std::pair(row.a, row.b), std::pair(row.b, row.a)}) {
-      if (without_constant(factor).size() != 1 || without_constant(row.c).empty()) continue;
+      if (without_constant(factor).size() != 1 || without_constant(row.c).empty() ||
+          has_wire(other, factor.back().wire))
+        continue;
       const Combination selector = expanded(factor, factor.back().wire);
       if (without_constant(selector).size() != 1) continue;
       const Wire wire = selector.back().wire;
@@ -100,7 +151,7 @@ class HazardFinder {
   [[nodiscard]] bool is_factor_of_a_result(Wire wire) const {
     return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row index) {
       const auto [a, b, c] = circuit_.row(index);
-      return !c.empty() &&
+      return !c.empty() && has_wire(a, wire) != has_wire(b, wire) &&
              ((a.size() == 1 && a[0].wire == wire) || (b.size() == 1 && b[0].wire == wire));
     });
   }
@@ -124,7 +175,7 @@ class HazardFinder {
 
   // A comparator splits a difference into bits. A negative operand passes for a small one.
   void check_comparison(Row index) {
-    constexpr std::size_t kMaxOperands = 4;
+    constexpr std::size_t kMaxOperands = 8, kMaxBitsOfScale = 40;
     const RowTerms row = circuit_.row(index);
     if (!row.is_linear() || flow_.only_derives(index)) return;
     Combination value;
@@ -133,16 +184,22 @@ class HazardFinder {
         value.push_back(term);
     }
     const std::size_t bits = row.c.size() - value.size();
+    value = with_constants_folded(std::move(value));
     if (bits == 0 || bits + 1 >= Capped::cap().bit_count() || value.empty() ||
         value.size() > kMaxOperands + 1)
       return;
-    if (value.size() == 1) value = expanded(value, value[0].wire);
+    if (Combination sum = fully_expanded(value); !sum.empty())
+      compared_.emplace(sum.back().wire, std::pair(sum, circuit_.range_of(value)));
+    if (without_constant(value).size() == 1) value = expanded(value, value.back().wire);
     for (const Term& term : Combination(value)) {
       if (!is_natural(term.wire) && !flow_.is_hashed(term.wire)) value = expanded(value, term.wire);
     }
     const Terms operands = without_constant(value);
+    const auto is_scaled_a_little = [](const Term& term) {
+      return Capped::magnitude_of(term.coefficient).bit_count() <= kMaxBitsOfScale;
+    };
     if (value.size() < 2 || operands.size() > kMaxOperands ||
-        !std::ranges::all_of(operands, has_unit_coefficient))
+        !std::ranges::all_of(operands, is_scaled_a_little))
       return;
     // Adding a power of two to one wire is also how a signed number, such as a carry, is checked.
     const bool may_be_signed =
@@ -154,29 +211,35 @@ class HazardFinder {
     }
   }
 
-  // Finds inputs in a sum with powers of two that can be larger than the room for them.
+  // Finds inputs in a sum with powers of two or ten that can be larger than the room for them.
   void check_packing(Row index) {
     const RowTerms row = circuit_.row(index);
     const auto is_input = [&](Wire wire) { return circuit_.is_input(wire); };
     if (!row.is_linear() || std::ranges::none_of(circuit_.wires_of(index), is_input)) return;
-    std::array<std::vector<std::pair<std::size_t, Wire>>, 2> sides;
+    std::array<std::vector<std::pair<Capped, Wire>>, 2> sides;
     for (const auto& [wire, coefficient] : without_constant(row.c)) {
-      const auto place = exponent_of(Capped::magnitude_of(coefficient));
-      if (!place) return;
-      sides[circom::is_negative(coefficient) ? 1 : 0].emplace_back(*place, wire);
+      const Capped weight = Capped::magnitude_of(coefficient);
+      if (!exponent_of(weight) && !is_power_of_ten(weight)) return;
+      sides[circom::is_negative(coefficient) ? 1 : 0].emplace_back(weight, wire);
     }
     for (auto& digits : sides) {
+      constexpr std::size_t kMinBitsOfAdder = 8;
       std::ranges::sort(digits);
-      if (digits.size() < 2 || digits.back().first < digits.front().first + 2) continue;
       const bool are_distinct =
-          std::ranges::adjacent_find(digits, {}, &std::pair<std::size_t, Wire>::first) ==
-          digits.end();
+          std::ranges::adjacent_find(digits, {}, &std::pair<Capped, Wire>::first) == digits.end();
+      if (digits.size() < (are_distinct ? 2 : kMinBitsOfAdder) ||
+          digits.back().first < digits.front().first * Capped{{4}})
+        continue;
+      const bool is_binary = exponent_of(digits.back().first).has_value();
+      if (!is_binary && digits.size() < 3)
+        continue;  // 100 x + y is more often a price than a number.
       for (std::size_t i = 0; i < digits.size(); ++i) {
-        const auto [place, wire] = digits[i];
+        const auto [weight, wire] = digits[i];
         if (!is_input(wire)) continue;
         const bool has_next = are_distinct && i + 1 < digits.size();
-        const Fr room = has_next ? Fr::from_u64(2).power(digits[i + 1].first - place) : -Fr::one();
-        if (!is_natural(wire) || (has_next && circuit_.range(wire).contains(room)))
+        const Fr room =
+            has_next ? digits[i + 1].first.element() * inverse_of(weight.element()) : -Fr::one();
+        if (!is_natural(wire) || (has_next && is_binary && circuit_.range(wire).contains(room)))
           add(overlapping_values, wire, room);
       }
     }
@@ -203,9 +266,17 @@ class HazardFinder {
       return is_natural(wire) || matters(wire) || is_only_summed(wire);
     };
     const auto wires = circuit_.wires_of(index);
-    if (std::ranges::none_of(wires, is_amount) || !std::ranges::all_of(wires, fits)) return;
+    // Without any range check, a balance shows in that its terms are inputs, and several are in notes.
+    const bool is_of_notes =
+        std::ranges::all_of(wires, [&](Wire wire) { return circuit_.is_input(wire); }) &&
+        std::ranges::count_if(wires, [&](Wire wire) { return flow_.is_hashed(wire); }) >= 2;
+    if (!is_of_notes &&
+        (std::ranges::none_of(wires, is_amount) || !std::ranges::all_of(wires, fits)))
+      return;
     // A total is bounded as soon as its terms are, so it is not named.
-    const auto is_suspect = [&](Wire wire) { return !is_natural(wire) && matters(wire); };
+    const auto is_suspect = [&](Wire wire) {
+      return !is_natural(wire) && matters(wire) && !is_compared_difference(wire);
+    };
     const auto added = std::ranges::count(terms, Fr::one(), &Term::coefficient);
     for (const Term& term : terms) {
       const bool is_total = (term.coefficient.is_one() ? added : std::ssize(terms) - added) == 1;
@@ -228,6 +299,8 @@ class HazardFinder {
   const Uniqueness& uniqueness_;
   const DataFlow flow_;
   std::vector<bool> has_hazard_;
+  // The sums that are split into bits, with their ranges, by their last wires.
+  std::multimap<Wire, std::pair<Combination, FieldInterval>> compared_;
   std::vector<Hazard> hazards_;
 };
 

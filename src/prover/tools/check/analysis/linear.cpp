@@ -60,7 +60,8 @@ Radix::Radix(const NormalCircuit& circuit, Terms terms, const Fr& scale) : scale
   });
 }
 
-// An optimiser may have divided the equation by one of its coefficients.
+// An optimiser may have divided the equation by one of its coefficients. Wires are numbered in the
+// order of their weights, so the lightest digit is the first or the last term.
 std::optional<Radix> Radix::of(const NormalCircuit& circuit, Terms terms) {
   const auto is_bounded = [&](const Term& term) { return circuit.range(term.wire).is_known(); };
   if (!std::ranges::all_of(terms, is_bounded)) return std::nullopt;

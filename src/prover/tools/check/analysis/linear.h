@@ -27,7 +27,8 @@ class Radix {
   // Returns whether the sum determines the lightest digit, as a remainder modulo a power of two.
   [[nodiscard]] bool determines_last() const;
   // Returns the wires of the leading digits with their values, or nothing if there is no solution.
-  [[nodiscard]] std::optional<Combination> decode(const NormalCircuit& circuit, const Fr& sum) const;
+  [[nodiscard]] std::optional<Combination> decode(const NormalCircuit& circuit,
+                                                  const Fr& sum) const;
 
  private:
   Radix(const NormalCircuit& circuit, Terms terms, const Fr& scale);

@@ -115,7 +115,8 @@ bool Rules::is_division(const RowTerms& row) const {
   const Combination quotients = agenda_.open_part(factor), remainders = agenda_.open_part(row.c);
   if (!agenda_.is_settled(other) || quotients.size() != 1 || remainders.size() != 1) return false;
   const Term remainder{remainders[0].wire, Fr::one()};
-  const FieldInterval &q = circuit_.range(quotients[0].wire), &rest = circuit_.range(remainder.wire);
+  const FieldInterval &q = circuit_.range(quotients[0].wire),
+                      &rest = circuit_.range(remainder.wire);
   const Combination divisor =
       plus({}, -quotients[0].coefficient * inverse_of(remainders[0].coefficient), other);
   const FieldInterval d = circuit_.range_of(divisor);

@@ -54,7 +54,8 @@ class Unknown {
 
 }  // namespace
 
-PartialWitness::PartialWitness(const NormalCircuit& circuit, std::span<const Wire> eliminated, WorkMeter& effort)
+PartialWitness::PartialWitness(const NormalCircuit& circuit, std::span<const Wire> eliminated,
+                               WorkMeter& effort)
     : circuit_(circuit),
       effort_(effort),
       agenda_(circuit),

@@ -98,7 +98,7 @@ class Doubter {
   [[nodiscard]] bool is_assigned(Wire wire) const { return assignments_.is_assigned(wire); }
 
   // A row at the front of the proof comes first, because all that it needs has been settled.
-  std::optional<Doubt> next() {
+  std::optional<Doubt> next(WorkMeter& effort) {
     while (seen_rows_ < rules_.stuck_rows().size()) {
       if (const auto doubt = doubt_in(rules_.stuck_rows()[seen_rows_++])) return doubt;
     }
@@ -106,7 +106,10 @@ class Doubter {
     if (suspects_.empty()) return std::nullopt;
     constexpr std::size_t kMaxCompared = 4096;
     for (const Wire wire : suspects_ | std::views::reverse | std::views::take(kMaxCompared)) {
-      if (circuit_.has_bit_row(wire) || is_assigned(wire)) break;
+      if (circuit_.has_bit_row(wire) || is_assigned(wire) ||
+          circuit_.rows_of(suspects_.back()).empty())
+        break;
+      effort.spend(1);
       if (!agenda_.is_settled(wire) && leads_on(wire)) return Doubt{Doubt::Kind::free, wire};
     }
     return Doubt{Doubt::Kind::free, suspects_.back()};
@@ -210,7 +213,8 @@ Wire result_of_zero_test(const NormalCircuit& circuit, Row index) {
   return has_partner ? result : kNone;
 }
 
-Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stand_ins, WorkMeter& effort) {
+Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stand_ins,
+                        WorkMeter& effort) {
   Agenda agenda(circuit);
   Rules rules(circuit, agenda, effort);
   for (Wire wire = 1; wire < circuit.wire_count(); ++wire) {
@@ -238,13 +242,14 @@ Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stan
       assume({Doubt::Kind::stand_in, wire});
   }
   while (!effort.is_over()) {
-    const auto doubt = doubter.next();
+    const auto doubt = doubter.next(effort);
     if (!doubt) break;
     assume(*doubt);
   }
   for (Wire wire = 0; wire < circuit.wire_count(); ++wire) {
     if (!agenda.is_settled(wire)) result.order.push_back(wire);
   }
+  result.stand_ins.assign(stand_ins.begin(), stand_ins.end());
   result.eliminated.assign(rules.eliminated().begin(), rules.eliminated().end());
   return result;
 }

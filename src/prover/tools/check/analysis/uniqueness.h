@@ -25,6 +25,7 @@ struct Uniqueness {
   std::vector<Wire> order;       // Each wire comes after those from which it follows.
   std::vector<Row> reasons;      // The row from which each wire follows, or kNone.
   std::vector<Wire> eliminated;  // The wires that follow only from several rows together.
+  std::vector<Wire> stand_ins;   // The argument of prove_unique().
   std::vector<Doubt> doubts;
   // For each wire, a doubt on which it depends, or kProved, or kNone if the time ran out before it.
   std::vector<std::uint32_t> causes;
@@ -34,7 +35,8 @@ struct Uniqueness {
 };
 
 // `stand_ins` are outputs that the compiler may have put in the place of private inputs.
-Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stand_ins, WorkMeter& effort);
+Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stand_ins,
+                        WorkMeter& effort);
 
 // Returns the result of a test for zero if the row is tested * inverse = 1 - result, and another is
 // tested * result = 0. Otherwise returns kNone.

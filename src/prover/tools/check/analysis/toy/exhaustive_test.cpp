@@ -26,7 +26,9 @@ class RandomCircuit {
   Term term() { return {below(system_.wire_count), number()}; }
   Term wire() { return {1 + below(system_.wire_count - 1), Fr::one()}; }
   Term input() { return {system_.wire_count - 1 - below(system_.private_input_count), Fr::one()}; }
-  static Term times(int factor, Term term) { return {term.wire, Fr::from_u64(static_cast<unsigned>(26 + factor))}; }
+  static Term times(int factor, Term term) {
+    return {term.wire, Fr::from_u64(static_cast<unsigned>(26 + factor))};
+  }
   static Term constant(int value) { return times(value, {0}); }
 
   void add(Combination a, Combination b, Combination c) {
@@ -41,10 +43,14 @@ class RandomCircuit {
   void add_pattern() {
     const Term x = wire(), y = wire(), z = wire(), in = input();
     switch (below(12)) {
-      case 0: return add_range(x, below(3) == 0 ? static_cast<int>(below(13)) : 0);
-      case 1: return add({}, {}, {term(), term(), term()});
-      case 2: return add({term(), term()}, {term()}, {term(), term()});
-      case 3: return add({x}, {y}, {z});
+      case 0:
+        return add_range(x, below(3) == 0 ? static_cast<int>(below(13)) : 0);
+      case 1:
+        return add({}, {}, {term(), term(), term()});
+      case 2:
+        return add({term(), term()}, {term()}, {term(), term()});
+      case 3:
+        return add({x}, {y}, {z});
       case 4:  // A test for zero.
         add({in, term()}, {x}, {constant(1), times(-1, y)});
         return add({in}, {y}, {});
@@ -60,14 +66,16 @@ class RandomCircuit {
         add_range(x, 0);
         add_range(y, static_cast<int>(below(2)));
         return add({x}, {in}, {times(-1, y), term()});
-      case 8: return add({x, term()}, {x, term()}, {in});
+      case 8:
+        return add({x, term()}, {x, term()}, {in});
       case 9:  // A square root with a range.
         add_range(x, static_cast<int>(below(13)));
         return add({x}, {x}, {in});
       case 10:  // A quotient whose divisor has a square.
         add({in}, {in}, {x});
         return add({x, {0, number()}}, {y}, {term()});
-      default: return add({}, {}, {x, times(-1, y)});
+      default:
+        return add({}, {}, {x, times(-1, y)});
     }
   }
 
@@ -76,14 +84,17 @@ class RandomCircuit {
 };
 
 // Calls `use` with each witness. A row is tested as soon as its wires have values.
-void for_each_witness(const circom::ConstraintSystem& system, base::FunctionRef<void(std::span<const Fr>)> use) {
+void for_each_witness(const circom::ConstraintSystem& system,
+                      base::FunctionRef<void(std::span<const Fr>)> use) {
   const circom::Incidence incidence(system);
   std::vector<std::vector<Row>> complete_at(system.wire_count);
   for (Row row = 0; row < system.constraint_count(); ++row)
-    complete_at[incidence.wires_of(row).empty() ? 1 : incidence.wires_of(row).back()].push_back(row);
+    complete_at[incidence.wires_of(row).empty() ? 1 : incidence.wires_of(row).back()].push_back(
+        row);
   std::vector<Fr> values(system.wire_count, Fr::one());
   const auto holds = [&](Row row) {
-    return evaluate(system.a.row(row), values) * evaluate(system.b.row(row), values) == evaluate(system.c.row(row), values);
+    return evaluate(system.a.row(row), values) * evaluate(system.b.row(row), values) ==
+           evaluate(system.c.row(row), values);
   };
   const auto extend = [&](const auto& self, Wire wire) -> void {
     if (wire == system.wire_count) return use(values);
@@ -95,18 +106,22 @@ void for_each_witness(const circom::ConstraintSystem& system, base::FunctionRef<
 }
 
 // Returns for each wire whether the inputs determine it, or nothing if there is no witness.
-std::vector<bool> unique_wires(const circom::ConstraintSystem& system, const NormalCircuit& circuit) {
+std::vector<bool> unique_wires(const circom::ConstraintSystem& system,
+                               const NormalCircuit& circuit) {
   std::map<std::uint64_t, std::vector<Fr>> firsts;
   std::vector<bool> is_unique(system.wire_count, true);
   bool are_in_ranges = true;
   for_each_witness(system, [&](std::span<const Fr> values) {
     std::uint64_t inputs = 0;
-    for (const Fr& value : values.last(system.private_input_count)) inputs = inputs * Fr::kPrime + value.value;
-    const std::vector<Fr>& first = firsts.try_emplace(inputs, values.begin(), values.end()).first->second;
+    for (const Fr& value : values.last(system.private_input_count))
+      inputs = inputs * Fr::kPrime + value.value;
+    const std::vector<Fr>& first =
+        firsts.try_emplace(inputs, values.begin(), values.end()).first->second;
     for (Wire wire = 1; wire < system.wire_count; ++wire) {
       if (first[wire] != values[wire]) is_unique[wire] = false;
       const Term same = circuit.term_of(wire);
-      are_in_ranges = are_in_ranges && (same.coefficient * circuit.range(same.wire)).contains(values[wire]);
+      are_in_ranges =
+          are_in_ranges && (same.coefficient * circuit.range(same.wire)).contains(values[wire]);
     }
   });
   EXPECT_TRUE(are_in_ranges);
@@ -129,7 +144,8 @@ TEST(Exhaustive, EachVerdictAgreesWithAllWitnesses) {
     for (const WitnessPair& pair : collector.take_pairs()) {
       for (const std::size_t output : pair.outputs) has_pair[output + 1] = true;
     }
-    for (const Hazard& hazard : find_hazards(circuit, uniqueness)) EXPECT_LT(hazard.wire, circuit.wire_count());
+    for (const Hazard& hazard : find_hazards(circuit, uniqueness))
+      EXPECT_LT(hazard.wire, circuit.wire_count());
     for (Wire output = 1; output <= system.public_output_count; ++output) {
       const bool is_proved = uniqueness.is_proved(circuit.term_of(output).wire);
       EXPECT_FALSE(has_pair[output] && (is_unique.empty() || is_unique[output]));
@@ -149,7 +165,8 @@ TEST(Exhaustive, EachVerdictAgreesWithAllWitnesses) {
 TEST(Exhaustive, IntervalsHaveAllResults) {
   std::vector<FieldInterval> all;
   for (std::uint64_t low = 0; low < Fr::kPrime; ++low) {
-    for (std::uint64_t spread = 0; spread <= Fr::kPrime; ++spread) all.push_back({{low}, {{spread}}});
+    for (std::uint64_t spread = 0; spread <= Fr::kPrime; ++spread)
+      all.push_back({{low}, {{spread}}});
   }
   for (const FieldInterval& a : all) {
     for (const FieldInterval& b : all) {
@@ -158,7 +175,8 @@ TEST(Exhaustive, IntervalsHaveAllResults) {
       for (std::uint64_t i = 0; i < Fr::kPrime * Fr::kPrime; ++i) {
         const Fr x{i / Fr::kPrime}, y{i % Fr::kPrime};
         if (!a.contains(x) || !b.contains(y)) continue;
-        ASSERT_TRUE(sum.contains(x + y) && product.contains(x * y) && scaled.contains(b.low * x) && square.contains(x * x));
+        ASSERT_TRUE(sum.contains(x + y) && product.contains(x * y) && scaled.contains(b.low * x) &&
+                    square.contains(x * x));
         ASSERT_TRUE(either.contains(x) && either.contains(y) && (x != y || both.contains(x)));
       }
     }

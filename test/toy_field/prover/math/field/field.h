@@ -2,7 +2,7 @@
 
 #include "prover/math/field/limbs.h"
 
-// Replaces the scalar field in exhaustive_test.cpp with one so small that a test can list all witnesses.
+// Replaces the scalar field for the checker of circuits with one so small that a test can list all witnesses.
 namespace zkp::prover::math::inline ZKP_CURVE {
 
 struct Fr {

@@ -1,0 +1,91 @@
+// --O1 replaces a signal only with an equal one that has a lower label, which for an input is another
+// input or an output. --O2 solves a linear constraint for its highest label, and prefers other
+// signals only in a group of 350 such constraints or more.
+#include "prover/tools/check/removed_inputs.h"
+
+#include "prover/tools/check/analysis/linear.h"
+
+namespace zkp::prover::tools::check::inline ZKP_CURVE {
+
+Simplification simplification_of(const circom::ConstraintSystem& system) {
+  std::size_t linear = 0;
+  for (std::size_t row = 0; row < system.constraint_count(); ++row) {
+    const auto is_private = [&](const Term& term) { return term.wire > system.public_count(); };
+    if (system.a.row(row).empty() && std::ranges::any_of(system.c.row(row), is_private)) ++linear;
+  }
+  if (system.label_count <= system.wire_count || 16 * linear > system.constraint_count())
+    return Simplification::equalities;
+  const std::uint64_t kept_or_inputs =
+      std::uint64_t{system.wire_count} + system.private_input_count;
+  return linear == 0 && system.label_count > 2 * kept_or_inputs ? Simplification::linear
+                                                                : Simplification::unclear;
+}
+
+RemovedInputs::RemovedInputs(const circom::ConstraintSystem& system)
+    : system_(system), simplification_(simplification_of(system)) {
+  const std::uint64_t first = std::uint64_t{system.public_count()} + 1;
+  std::vector<bool> has_wire(system.private_input_count);
+  for (auto wire = static_cast<Wire>(first); wire < system.wire_count; ++wire) {
+    if (label_of(system, wire) >= first && is_input_wire(system, wire))
+      has_wire[static_cast<std::size_t>(label_of(system, wire) - first)] = true;
+  }
+  for (std::size_t i = 0; i < has_wire.size(); ++i) {
+    if (!has_wire[i]) labels_.push_back(first + i);
+  }
+  for (Wire output = 1; !labels_.empty() && output <= system.public_output_count; ++output)
+    stand_ins_.push_back(output);
+}
+
+bool RemovedInputs::may_be_anywhere() const {
+  constexpr std::uint64_t kMinRemovedForAnyChoice = 350;
+  return !labels_.empty() && simplification_ != Simplification::equalities &&
+         system_.label_count >= system_.wire_count + kMinRemovedForAnyChoice;
+}
+
+// An output that differs from each removed input in one run is no copy of one.
+void RemovedInputs::rule_out_copies(const ProgramRun& run) {
+  if (simplification_ != Simplification::equalities || !run.witness || run.values.empty()) return;
+  circom::Witness removed(labels_.size());
+  for (std::size_t i = 0; i < labels_.size(); ++i)
+    removed.reveal_mutable()[i] =
+        run.values.reveal()[static_cast<std::size_t>(labels_[i] - system_.public_output_count - 1)];
+  std::ranges::sort(removed.reveal_mutable());
+  std::erase_if(stand_ins_, [&](Wire output) {
+    return !std::ranges::binary_search(removed.reveal(), run.witness->reveal()[output]);
+  });
+}
+
+// In a small circuit, the runs can also show that an output is in no linear relation with the other
+// outputs and the inputs. The coefficients of such a relation are the unknowns, and each run is an equation.
+void RemovedInputs::rule_out_stand_ins(
+    std::span<const ProgramRun> runs,
+    base::FunctionRef<std::optional<ProgramRun>(unsigned)> run_again, WorkMeter& effort) {
+  constexpr std::uint64_t kMaxSignals = 160, kMaxWires = 4096;
+  for (const ProgramRun& run : runs) rule_out_copies(run);
+  const std::uint64_t signals =
+      std::uint64_t{system_.public_count()} + system_.private_input_count + 1;
+  const bool is_small = signals <= kMaxSignals && system_.wire_count <= kMaxWires;
+  const std::uint64_t seeds = is_small                                        ? 4 * signals + 16
+                              : simplification_ == Simplification::equalities ? 2
+                                                                              : 0;
+  std::vector<Combination> equations;
+  for (unsigned seed = 0; seed < seeds && !stand_ins_.empty() && effort.time_left().count() > 0;
+       ++seed) {
+    const std::optional<ProgramRun> run = run_again(seed);
+    if (!run) continue;
+    rule_out_copies(*run);
+    if (!is_small) continue;
+    Combination& equation = equations.emplace_back();
+    const auto add = [&](const math::Uint256& value) {
+      equation.push_back({static_cast<Wire>(equation.size() + 1), Fr::from_standard(value)});
+    };
+    std::ranges::for_each(run->witness->reveal().subspan(1, system_.public_output_count), add);
+    std::ranges::for_each(run->values.reveal(), add);
+    add({1});
+    tidy(equation);
+  }
+  for (const Term& zero : solve_together(std::move(equations), effort))
+    std::erase(stand_ins_, zero.wire);
+}
+
+}  // namespace zkp::prover::tools::check::inline ZKP_CURVE
