@@ -21,7 +21,9 @@ bool divides(Monomial divisor, Monomial multiple) {
 bool add_multiple(Polynomial& sum, const Fr& factor, Monomial monomial, const Polynomial& terms) {
   for (const auto& [other, coefficient] : terms) {
     if (((monomial + other) & kHighBits) != 0) return false;
-    if ((sum[monomial + other] += factor * coefficient).is_zero()) sum.erase(monomial + other);
+    Fr& total = sum[monomial + other];
+    total += factor * coefficient;
+    if (total.is_zero()) sum.erase(monomial + other);
   }
   return sum.size() <= kMaxMonomials;
 }
