@@ -54,8 +54,9 @@ export const bugs = {
       _ <== Num2Bits(32)(q);
       _ <== Num2Bits(32)(r);
       a === q * b + r;
+      signal isZero <== IsZero()(b); isZero === 0;
       signal isLess <== LessThan(32)([r, b]); isLess === 1; // repaired`,
-    finds: ["not_unique:main.q"],
+    finds: ["not_unique:main.r"],
   },
   square_root: {
     body: `signal input square;

@@ -125,9 +125,11 @@ void Search::vary_one(const Doubt& doubt, std::span<const Wire> later, std::span
     const bool has_begun = std::ranges::all_of(changes, set) && solver_.propagate();
     failure_depth_ = solver_.conflict_depth();
     bool is_enough = false;
-    if (has_begun && choose(later, {.like = first})) {
+    const bool has_changed =
+        solver_.is_set(doubt.wire) && solver_.values()[doubt.wire] != first[doubt.wire];
+    if (has_changed && has_begun && choose(later, {.like = first})) {
       is_enough = on_variant({doubt, solver_.values()});
-    } else if (failure_depth_ >= kMinDepthOfLongCalculation && !effort_.is_over()) {
+    } else if (has_changed && failure_depth_ >= kMinDepthOfLongCalculation && !effort_.is_over()) {
       is_enough = on_variant({doubt, {}});
     }
     solver_.undo(before);
@@ -136,7 +138,18 @@ void Search::vary_one(const Doubt& doubt, std::span<const Wire> later, std::span
   for (const Fr& value : other_values(doubt.wire, first[doubt.wire])) {
     if (attempt(std::array{Term{doubt.wire, value}})) return;
   }
-  if (doubt.kind != Doubt::Kind::free || doubt.row == kNone) return;
+  if (doubt.kind != Doubt::Kind::free) return;
+  // The wire may have to change by a multiple of something, as a remainder does if its quotient changes by 1.
+  constexpr std::size_t kMaxPartners = 2;
+  std::size_t partners = 0;
+  for (const Row row : circuit_.some_rows_of(doubt.wire)) {
+    const Wire partner = solver_.other_open_wire(row, doubt.wire);
+    if (partner == kNone || ++partners > kMaxPartners) continue;
+    for (const Fr& step : {-Fr::one(), Fr::one()}) {
+      if (attempt(std::array{Term{partner, first[partner] + step}})) return;
+    }
+  }
+  if (doubt.row == kNone) return;
   // A wire among bits that is no bit itself can make up for any change of the others.
   Combination bits;
   for (const Wire wire : circuit_.wires_of(doubt.row)) {

@@ -87,6 +87,12 @@ void PartialWitness::require_zero(Row row, Combination sum) {
   agenda_.add(row, Agenda::kOneOpenWire);
 }
 
+Wire PartialWitness::other_open_wire(Row row, Wire first) const {
+  if (agenda_.open_count(row) != 2) return kNone;
+  return *std::ranges::find_if(circuit_.wires_of(row),
+                               [&](Wire wire) { return wire != first && !is_set(wire); });
+}
+
 bool PartialWitness::set(Wire wire, const Fr& value, bool is_marked) {
   conflict_depth_ = 0;
   return assign(wire, value, is_marked ? 1 : 0, kNone);

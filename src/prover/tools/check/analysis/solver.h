@@ -14,6 +14,9 @@ class PartialWitness {
   [[nodiscard]] bool is_set(Wire wire) const { return agenda_.is_settled(wire); }
   [[nodiscard]] std::span<const Fr> values() const { return values_.reveal(); }
 
+  // Returns the second open wire of a row that has two, or kNone.
+  [[nodiscard]] Wire other_open_wire(Row row, Wire first) const;
+
   // Returns false if the value is impossible. A value is `marked` if its effects should be measured.
   bool set(Wire wire, const Fr& value, bool is_marked = false);
   // Returns false if a constraint is violated or the time is over. undo() must follow then.
