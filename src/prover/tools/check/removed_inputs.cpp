@@ -84,8 +84,8 @@ void RemovedInputs::rule_out_stand_ins(
     add({1});
     tidy(equation);
   }
-  for (const Term& zero : solve_together(std::move(equations), effort))
-    std::erase(stand_ins_, zero.wire);
+  const Combination zeros = solve_together(std::move(equations), effort);
+  for (const Term& zero : zeros) std::erase(stand_ins_, zero.wire);
 }
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE
