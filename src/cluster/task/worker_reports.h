@@ -80,6 +80,7 @@ struct WorkerRecord {
   bool draining = false;     // An operator drained the worker, and it has not left yet.
   bool quarantined = false;  // The worker sent a wrong proof or key.
   std::string reason;        // The reason for the quarantine.
+  std::uint32_t faults = 0;  // The recent faults that count against the worker.
   friend bool operator==(const WorkerRecord&, const WorkerRecord&) = default;
 };
 

@@ -42,7 +42,8 @@ base::Result<Message> decode_record(base::ByteView bytes) {
 WorkerRecord from_message(const v1::WorkerRecord& message) {
   return {.draining = message.draining(),
           .quarantined = message.quarantined(),
-          .reason = message.reason()};
+          .reason = message.reason(),
+          .faults = message.faults()};
 }
 
 void put_worker(const std::string& id, const WorkerRecord& record, v1::PutWorker& message) {
@@ -50,6 +51,7 @@ void put_worker(const std::string& id, const WorkerRecord& record, v1::PutWorker
   message.mutable_record()->set_draining(record.draining);
   message.mutable_record()->set_quarantined(record.quarantined);
   message.mutable_record()->set_reason(record.reason);
+  message.mutable_record()->set_faults(record.faults);
 }
 
 }  // namespace

@@ -19,7 +19,8 @@
 // Test support for Raft clusters that use real threads, disks and connections.
 namespace zkp::cluster::consensus::raft {
 
-inline const WorkerRecord kDraining{.draining = true, .quarantined = false, .reason = "asked to"};
+inline const WorkerRecord kDraining{
+    .draining = true, .quarantined = false, .reason = "asked to", .faults = 2};
 
 // Returns an unused host:port on a loopback address that only this process uses.
 std::string free_address();

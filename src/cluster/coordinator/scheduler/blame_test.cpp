@@ -81,6 +81,21 @@ TEST_F(BlameTest, ATaskWaitsForABusyWorkerInsteadOfCrashingWithTheSameOne) {
   EXPECT_EQ(prove(good), "w2");
 }
 
+TEST_F(BlameTest, ANewLeaderKnowsAWorkersFaults) {
+  for (int i = 0; i < 3; ++i) start_process("w1");
+  for (int i = 0; i < 2; ++i) start_process("w2");
+  TestWorld next;
+  next.tell(TookOver{.workers = world.scheduler().worker_records()});
+  for (const char* worker : {"w1", "w2"}) next.tell(TestWorld::hello(worker));
+  const std::vector<WorkerView> views = next.scheduler().workers();
+  EXPECT_EQ(std::pair(views.at(0).condition, views.at(0).faults),
+            std::pair(Condition::unreliable, 2UL));
+  EXPECT_EQ(std::pair(views.at(1).condition, views.at(1).faults),
+            std::pair(Condition::healthy, 1UL));
+  const int good = next.submit();
+  EXPECT_EQ(next.rows.at(TestWorld::id(good)).task.worker.value, "w2");
+}
+
 TEST_F(BlameTest, ANewLeaderKnowsWhereATaskWasLost) {
   TestWorld::Row lost;
   lost.task.losses = task::kMaxLosses - 1;

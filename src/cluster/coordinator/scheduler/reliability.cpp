@@ -15,6 +15,16 @@ constexpr base::Duration kReconnectionRetention = 1min;
 
 }  // namespace
 
+Reliability Reliability::resumed(std::uint32_t open_faults, LeaseTime lease_now) {
+  Reliability reliability;
+  reliability.faults_.resize(std::min<std::size_t>(open_faults, kMaxFaults), {lease_now, {}});
+  return reliability;
+}
+
+std::uint32_t Reliability::open_faults() const {
+  return static_cast<std::uint32_t>(is_unreliable() || faults_.empty() ? faults_.size() : 1);
+}
+
 void Reliability::note_fault(std::vector<task::TaskId> tasks, LeaseTime lease_now) {
   if (faults_.size() == kMaxFaults) faults_.pop_front();
   faults_.push_back({lease_now, std::move(tasks)});

@@ -17,6 +17,9 @@ namespace zkp::cluster::coordinator::scheduler {
 // when its faults are old. It is not thread-safe.
 class Reliability {
  public:
+  // Continues the count of an earlier leader. `open_faults` is its result of open_faults().
+  static Reliability resumed(std::uint32_t open_faults, LeaseTime lease_now);
+
   // `tasks` were running on the worker, so one of them may turn out to be the cause.
   void note_fault(std::vector<task::TaskId> tasks, LeaseTime lease_now);
   void note_reconnection(LeaseTime lease_now);
@@ -26,6 +29,8 @@ class Reliability {
   void expire(LeaseTime lease_now);
 
   [[nodiscard]] std::size_t faults() const { return faults_.size(); }
+  // A worker that has recovered is as near to being unreliable as one with a single fault.
+  [[nodiscard]] std::uint32_t open_faults() const;
   [[nodiscard]] bool is_unreliable() const { return faults_.size() >= 2 && !has_recovered_; }
   // Returns whether it should get no task that another worker can run, as of the last expire().
   [[nodiscard]] bool rests() const { return is_unreliable() && !has_rested_; }

@@ -133,7 +133,9 @@ void Scheduler::run_timers() {
 
 void Scheduler::expire_leases() {
   for (const WorkerId& worker : workers_.expire(lease_now_)) {
-    note_fault(worker);
+    // An unreliable worker that has never connected to this leader was away before.
+    const KnownWorker& known = *workers_.find(worker);
+    if (known.slots > 0 || !known.vitals.reliability().is_unreliable()) note_fault(worker);
     lose_worker(worker);
   }
   std::vector<AttemptRef> expired;

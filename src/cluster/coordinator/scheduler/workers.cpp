@@ -131,13 +131,18 @@ void Workers::restore(const WorkerRecords& records, LeaseTime lease_now, base::T
                                .alive = true,
                                .draining = record.draining,
                                .record = record};
+    workers_[id].vitals.reliability() = Reliability::resumed(record.faults, lease_now);
   }
 }
 
 WorkerRecords Workers::records() const {
   WorkerRecords records;
   for (const auto& [id, worker] : workers_) {
-    if (worker.alive || worker.record.quarantined) records[id] = worker.record;
+    const Reliability& reliability = worker.vitals.reliability();
+    const bool may_return = reliability.is_unreliable() && !worker.draining;
+    if (!worker.alive && !worker.record.quarantined && !may_return) continue;
+    records[id] = worker.record;
+    records[id].faults = reliability.open_faults();
   }
   return records;
 }

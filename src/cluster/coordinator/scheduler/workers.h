@@ -91,7 +91,7 @@ class Workers {
 
   // Adds the workers that the previous leader knew. Each has one lease to connect again.
   void restore(const WorkerRecords& records, LeaseTime lease_now, base::Time now);
-  // Returns the records of all workers that are alive or quarantined.
+  // Returns the records of all workers that are alive, quarantined or unreliable.
   [[nodiscard]] WorkerRecords records() const;
   // Returns false if the table is full. A rejoining worker keeps its record, suspensions, counts
   // and reliability, and its other vitals unless it has restarted.
