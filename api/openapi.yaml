@@ -409,7 +409,9 @@ paths:
       operationId: rotateWebhookSecret
       security: [{apiKey: [admin]}]
       summary: Replace the secret of a webhook
-      description: For 24 hours, deliveries also have a signature with the previous secret.
+      description: >-
+        Until 24 hours after the last replacement, deliveries also have a signature with each earlier secret. With 16
+        of these, another replacement is refused (409).
       parameters:
         - name: Idempotency-Key
           in: header
@@ -419,6 +421,7 @@ paths:
         "200": {$ref: "#/components/responses/WebhookWithSecret"}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
   /api/v1/webhooks/{webhook_id}/resume:
     parameters:
       - $ref: "#/components/parameters/WebhookId"

@@ -7,6 +7,7 @@
 
 #include "base/crypto/base64.h"
 #include "cluster/gateway/test_gateway.h"
+#include "cluster/gateway/webhooks/backlog.h"
 #include "cluster/gateway/webhooks/retry_rules.h"
 #include "io/http/awaiting.h"
 #include "io/http/server.h"
@@ -341,6 +342,24 @@ TEST_F(WebhooksTest, ANewTaskPassesHundredsThatHang) {
   EXPECT_EQ(received.size(), 401U);
 }
 
+TEST_F(WebhooksTest, HangingDeliveriesLeaveAllPlacesToTheNewestTasks) {
+  WebhookBacklog backlog({}, clock_, random_);
+  store::StreamPiece piece{.head = 40};
+  for (std::uint64_t position = 1; position <= piece.head; ++position)
+    piece.entries.push_back({position, 1, {.id = task::TaskId::make(clock_.now(), random_)}});
+  ASSERT_TRUE(backlog.take_piece(piece));
+  while (backlog.begin()) {
+  }
+  EXPECT_EQ(backlog.under_way(), 8U);
+  EXPECT_FALSE(backlog.begin_past_hanging({}));
+  const auto hanging_since = WebhookBacklog::Clock::now();
+  ASSERT_TRUE(base::eventually([&] { return WebhookBacklog::Clock::now() > hanging_since; }));
+  // Half of the first eight were the newest tasks.
+  for (std::size_t place = 36; place > 28; --place)
+    EXPECT_EQ(backlog.begin_past_hanging(hanging_since), piece.entries[place - 1].task.id);
+  EXPECT_FALSE(backlog.begin_past_hanging(hanging_since));
+}
+
 TEST_F(WebhooksTest, AProbeFindsAReceiverThatIsBackAndAllTasksFollow) {
   create();
   gateway_.reset();
@@ -472,8 +491,11 @@ TEST_F(WebhooksTest, CountsTheTasksThatWereDeletedBeforeTheirDelivery) {
   EXPECT_EQ(state()["backlog"], 0);
 }
 
-TEST_F(WebhooksTest, ThePreviousSecretSignsForADay) {
-  const std::string old_secret = create()["secret"], secret = post("/secret")["secret"];
+TEST_F(WebhooksTest, EarlierSecretsSignForADay) {
+  const std::string old_secret = create()["secret"];
+  for (int i = 0; i < 15; ++i) post("/secret");
+  const std::string secret = post("/secret")["secret"];
+  EXPECT_EQ(client().post(path_ + "/secret", "{}").status, 409U);
   EXPECT_NE(secret, old_secret);
   end_task();
   EXPECT_TRUE(receiver_.await(1).is_signed_with(secret));

@@ -165,7 +165,7 @@ base::Result<Webhook> read_webhook(const Row& row) {
       .filter = std::move(filter),
       .created_at = row.time(6),
       .secret = {row.text(7), row.text(8), row.time(9)},
-      .previous_seed = row.text(10),
+      .previous_seeds = row.text(10),
       .progress = {at(13), at(14), at(15), at(16), at(17), row.flag(18), row.flag(19), row.time(20),
                    row.optional_time(21), row.optional_time(22), row.text(23)},
       .holder = row.text(11),

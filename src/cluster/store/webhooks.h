@@ -15,6 +15,7 @@ namespace zkp::cluster::store {
 
 inline constexpr std::size_t kMaxWebhooksOfProject = 10;
 inline constexpr std::size_t kSeedTagBytes = 16;
+inline constexpr std::chrono::hours kPreviousSecretLifetime{24};
 // This limit keeps the call short. The other retries follow once one of these is delivered.
 inline constexpr std::size_t kMaxResumedRetries = 20'000;
 
@@ -44,7 +45,8 @@ struct Webhook {
   ResultFilter filter = {};
   base::Time created_at{};
   WebhookSecret secret = {};
-  std::string previous_seed = {};  // It is empty if there is none for the same key.
+  // Earlier seeds for the same key, newest first, with commas between them. See replace_secret().
+  std::string previous_seeds = {};
   WebhookProgress progress = {};
   // The gateway that is delivering, if any. Each change of it or of the progress raises `revision`.
   std::string holder = {};
@@ -97,6 +99,8 @@ class WebhookStore {
   // These three change nothing if the project has no such webhook.
   virtual base::Status remove(const WebhookChange& change) = 0;
   // It also changes nothing if the seeds have the same first kSeedTagBytes, as in a repeated request.
+  // The replaced seed joins the previous ones if it is younger than kPreviousSecretLifetime, and
+  // otherwise takes their place.
   virtual base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) = 0;
   // Enables the webhook, also after a restore, ends its pause, makes up to kMaxResumedRetries due,
   // and takes it from its holder.

@@ -127,12 +127,14 @@ std::optional<task::TaskId> WebhookBacklog::begin() {
   return begin_from(newest || due_.empty() ? untried_ : due_, newest);
 }
 
+std::size_t WebhookBacklog::begun_after(Clock::time_point time) const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      under_way_ | std::views::values, [&](Clock::time_point began) { return began > time; }));
+}
+
 std::optional<task::TaskId> WebhookBacklog::begin_past_hanging(Clock::time_point hanging_since) {
-  const auto is_recent = [&](Clock::time_point began) { return began > hanging_since; };
-  if (untried_.empty() || !may_send_now() ||
-      std::ranges::any_of(under_way_ | std::views::values, is_recent)) {
+  if (untried_.empty() || !may_send_now() || begun_after(hanging_since) >= kMaxUnderWayOfWebhook)
     return std::nullopt;
-  }
   return begin_from(untried_, true);
 }
 

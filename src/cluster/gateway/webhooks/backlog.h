@@ -47,8 +47,9 @@ class WebhookBacklog {
   // Begins a delivery, unless no task waits, the webhook pauses, or too many are under way. One of
   // the last three functions must follow for each.
   std::optional<TaskId> begin();
-  // Begins a delivery of the newest task, if all that are under way began before `hanging_since`.
+  // Like begin(), but takes the newest task, and counts no delivery that began before `hanging_since`.
   std::optional<TaskId> begin_past_hanging(Clock::time_point hanging_since);
+  [[nodiscard]] std::size_t begun_after(Clock::time_point time) const;
   [[nodiscard]] std::size_t under_way() const { return under_way_.size(); }
   [[nodiscard]] bool is_idle() const;
 

@@ -212,7 +212,11 @@ void WebhookDispatcher::begin_deliveries(Held& held, std::vector<Delivery>& deli
   const std::size_t places = Clock::now() < held.quick_until ? all : all / 2;
   while ((backlog.under_way() == 0 || shared_under_way_ < places) && add(backlog.begin())) {
   }
-  if (shared_under_way_ < all * 3 / 4) add(backlog.begin_past_hanging(Clock::now() - quick_time()));
+  const Clock::time_point hanging_since = Clock::now() - quick_time();
+  while (shared_under_way_ < all / 2 && add(backlog.begin_past_hanging(hanging_since))) {
+  }
+  if (shared_under_way_ < all * 3 / 4 && backlog.begun_after(hanging_since) == 0)
+    add(backlog.begin_past_hanging(hanging_since));
 }
 
 // The webhooks of a project share the reading of their events.

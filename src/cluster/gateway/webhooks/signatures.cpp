@@ -1,5 +1,7 @@
 #include "cluster/gateway/webhooks/signatures.h"
 
+#include <ranges>
+
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
@@ -10,8 +12,6 @@
 namespace zkp::cluster::gateway {
 namespace {
 
-constexpr std::chrono::hours kPreviousSecretLifetime{24};
-
 std::string signature_with(const base::Bytes& secret, std::string_view content) {
   base::Sha256Digest code{};
   ZKP_ASSERT(HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
@@ -20,6 +20,14 @@ std::string signature_with(const base::Bytes& secret, std::string_view content) 
 }
 
 }  // namespace
+
+std::vector<std::string> previous_seeds_of(const store::Webhook& webhook, base::Time now) {
+  std::vector<std::string> seeds;
+  if (now >= webhook.secret.made_at + store::kPreviousSecretLifetime) return seeds;
+  for (const auto seed : std::views::split(webhook.previous_seeds, ','))
+    seeds.emplace_back(seed.begin(), seed.end());
+  return seeds;
+}
 
 // No request begins with "webhook ", so no stored fingerprint is ever a secret.
 WebhookSigner::WebhookSigner(const Fingerprints& fingerprints)
@@ -42,8 +50,8 @@ std::string WebhookSigner::reveal(const store::WebhookSecret& secret) const {
 std::string WebhookSigner::sign(const store::Webhook& webhook, std::string_view content,
                                 base::Time now) const {
   std::string signatures = signature_with(derive(webhook.secret.seed), content);
-  if (!webhook.previous_seed.empty() && now < webhook.secret.made_at + kPreviousSecretLifetime)
-    signatures += " " + signature_with(derive(webhook.previous_seed), content);
+  for (const std::string& seed : previous_seeds_of(webhook, now))
+    signatures += " " + signature_with(derive(seed), content);
   return signatures;
 }
 

@@ -29,7 +29,9 @@ constexpr PgQuery kHasWebhooks{"has_webhooks", "SELECT FROM webhooks LIMIT 1"};
 constexpr PgQuery kRemoveWebhook{"remove_webhook", LOGGED("DELETE FROM webhooks", "", "")};
 constexpr PgQuery kReplaceSecret{
     "replace_secret",
-    LOGGED("UPDATE webhooks SET previous_seed = CASE key_check WHEN $7 THEN seed ELSE '' END, "
+    LOGGED("UPDATE webhooks SET previous_seed = CASE WHEN key_check <> $7 THEN '' "
+           "WHEN seed_made_at <= $10 OR previous_seed = '' THEN seed "
+           "ELSE seed || ',' || previous_seed END, "
            "seed = $6, key_check = $7, seed_made_at = $8",
            " AND left(seed, $9::bigint::int) <> left($6, $9::bigint::int)", "")};
 constexpr PgQuery kResumeWebhook{
@@ -94,9 +96,11 @@ class PostgresWebhooks final : public WebhookStore {
   }
   base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) override {
     Params params = params_of("replaced the secret of", change);
-    return write(
-        kReplaceSecret,
-        params.text(secret.seed).text(secret.key_check).time(secret.made_at).count(kSeedTagBytes));
+    return write(kReplaceSecret, params.text(secret.seed)
+                                     .text(secret.key_check)
+                                     .time(secret.made_at)
+                                     .count(kSeedTagBytes)
+                                     .time(secret.made_at - kPreviousSecretLifetime));
   }
   base::Status resume(const WebhookChange& change) override {
     return write(kResumeWebhook, params_of("resumed", change).count(kMaxResumedRetries));

@@ -70,11 +70,14 @@ class SqliteWebhooks final : public WebhookStore {
   }
   base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) override {
     return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
-      ZKP_CHECK(c.run(
-          "UPDATE webhooks SET previous_seed = iif(key_check = ?4, seed, ''), seed = ?3, "
-          "key_check = ?4, seed_made_at = ?5 WHERE project = ?1 AND id = ?2 "
-          "AND substr(seed, 1, ?6) <> substr(?3, 1, ?6)",
-          change.project, change.id, secret.seed, secret.key_check, secret.made_at, kSeedTagBytes));
+      ZKP_CHECK(
+          c.run("UPDATE webhooks SET previous_seed = CASE WHEN key_check <> ?4 THEN '' "
+                "WHEN seed_made_at <= ?7 OR previous_seed = '' THEN seed "
+                "ELSE seed || ',' || previous_seed END, seed = ?3, "
+                "key_check = ?4, seed_made_at = ?5 WHERE project = ?1 AND id = ?2 "
+                "AND substr(seed, 1, ?6) <> substr(?3, 1, ?6)",
+                change.project, change.id, secret.seed, secret.key_check, secret.made_at,
+                kSeedTagBytes, secret.made_at - kPreviousSecretLifetime));
       return log_if_changed(c, "replaced the secret of", change);
     });
   }

@@ -31,10 +31,14 @@ TEST_P(StoreConformance, ChangesOfAWebhookStayInItsProjectAndAreLogged) {
   EXPECT_TRUE(ok(webhooks.list(foreign.project)).empty());
 
   for (int i = 0; i < 2; ++i) ok(webhooks.replace_secret(own, {"seed 2", "key 1", now_}));
-  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seed, "seed 1");
+  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seeds, "seed 1");
+  ok(webhooks.replace_secret(own, {"seed 4", "key 1", now_}));
+  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seeds, "seed 2,seed 1");
+  ok(webhooks.replace_secret(own, {"seed 5", "key 1", now_ + kPreviousSecretLifetime}));
+  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seeds, "seed 4");
   ok(webhooks.replace_secret(own, {"seed 3", "key 2", now_}));
   EXPECT_EQ(ok(webhooks.list({})).at(0).secret, (WebhookSecret{"seed 3", "key 2", now_}));
-  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seed, "");
+  EXPECT_EQ(ok(webhooks.list({})).at(0).previous_seeds, "");
   ok(webhooks.remove(own));
   EXPECT_TRUE(ok(webhooks.list({})).empty());
   std::vector<std::string> changes;
