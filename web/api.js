@@ -14,6 +14,7 @@ export class Problem extends Error {
 // A gateway that restarts keeps its connections waiting. Then it is better to say so than to wait.
 const READ_MS = 8_000;
 const CHANGE_MS = 60_000;
+const REPETITION_MS = 600_000;
 const RATE_PAUSE_MS = 1000;
 const MAX_RATE_PAUSES = 60;
 
@@ -60,24 +61,46 @@ async function send(method, path, { json, key, asText, id = newId() }) {
   throw problem;
 }
 
+// The Idempotency-Keys of the changes that had no answer when the tab was reloaded. Their bodies can be secret, and are not kept.
+const unanswered = navigator.cookieEnabled ? sessionStorage : {};
+const beforeReload = new Map(Object.entries(unanswered));
+
+async function sendChange(method, path, json, change) {
+  const place = `${actor.keyId} ${method} ${path}`;
+  const [sentAt, storedKey] = JSON.parse(beforeReload.get(place) ?? "[]");
+  const earlierKey = Date.now() - sentAt < REPETITION_MS ? storedKey : null;
+  beforeReload.delete(place);
+  change.id ??= earlierKey ?? newId();
+  unanswered[place] = JSON.stringify([Date.now(), change.id]);
+  try {
+    const content = await send(method, path, { json, id: change.id });
+    delete unanswered[place];
+    return content;
+  } catch (problem) {
+    if (problem.status !== 409) throw problem;
+    change.id = null; // A conflict shows that the key is of no further use. One from before the reload was for another body.
+    if (earlierKey) return sendChange(method, path, json, change);
+    throw problem;
+  }
+}
+
 // `json` is the text of the body, for callers that have it already.
 //
 // A change does its work once. While it is under way, the same call gets the same answer. After a failure, it is sent with the
-// same Idempotency-Key, because only its answer may have been lost. A conflict shows that this key is of no further use.
+// same Idempotency-Key, because only its answer may have been lost.
 export function call(method, path, { body, json = JSON.stringify(body), key } = {}) {
   if (!actor) return send(method, path, { json, key });
   const { changes } = actor;
   const name = `${method} ${path} ${json}`;
-  if (!changes.has(name)) changes.set(name, { id: newId() });
+  if (!changes.has(name)) changes.set(name, {});
   const change = changes.get(name);
-  change.answer ??= send(method, path, { json, id: change.id }).then(
+  change.answer ??= sendChange(method, path, json, change).then(
     (content) => {
       changes.delete(name);
       return content;
     },
     (problem) => {
       change.answer = null;
-      if (problem.status === 409) changes.delete(name);
       throw problem;
     },
   );

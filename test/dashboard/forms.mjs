@@ -30,6 +30,16 @@ async function createKeysOnce({ page, allowErrors }) {
     (await keysWith("lost")).map(({ id }) => id),
     [secret.split("_")[1]],
   );
+
+  for (const label of ["before", "after"]) {
+    await loseNextAnswer(page, "/api/v1/api-keys");
+    await page.type("#label", "before\n");
+    await shows(page, "#create-problem", "does not answer");
+    await page.reload();
+    await (await page.waitForSelector("#label")).type(`${label}\n`);
+    await shows(page, "#created", `The key for ${label}`);
+    assert.equal((await keysWith(label)).length, 1);
+  }
 }
 
 async function proveOnce({ page, allowErrors }) {

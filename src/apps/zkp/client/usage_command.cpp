@@ -20,8 +20,10 @@ void declare_usage(CLI::App& command, UsageOptions& options) {
       .add_option("--from", options.from, "The first day, in UTC. By default, 30 days are shown")
       ->type_name("DATE");
   command.add_option("--to", options.to, "The last day. By default, today")->type_name("DATE");
-  command.add_option("--by", options.by, "A line for each circuit, or for each day and circuit")
-      ->check(CLI::IsMember({"circuit", "day"}))
+  command
+      .add_option("--by", options.by,
+                  "A line for each circuit, for each day and circuit, or for each project")
+      ->check(CLI::IsMember({"circuit", "day", "project"}))
       ->capture_default_str();
   cli::declare_page(command, options.page);
   cli::add_answer_format(command, options.format);
@@ -35,7 +37,9 @@ base::Status show_usage(const UsageOptions& options, const cli::Environment& env
                                          cluster::client::encode_path(options.to), options.by,
                                          cluster::client::page_query(options.page));
   ZKP_TRY(const cli::Json answer, api.call({.target = target, .stop = environment.stop}));
-  cli::print_page(options.format, answer, cluster::client::describe_usage);
+  cli::print_page(options.format, answer,
+                  options.by == "project" ? cluster::client::describe_usage_of_projects
+                                          : cluster::client::describe_usage);
   return {};
 }
 

@@ -25,20 +25,37 @@ std::vector<std::string> usage_line(std::string day, std::string circuit, const 
           stored_bytes > 0 ? size_text(stored_bytes) : ""};
 }
 
-}  // namespace
+Table usage_table(const char* subject) {
+  return Table(
+      {"DAY", subject, "PROOFS", "FAILED", "CANCELLED", "WORKER SECONDS", "INPUTS", "FILES"});
+}
 
-std::string describe_usage(const Json& page, std::size_t width) {
-  Table head;
-  head.add_value("Project", text_at(page, "project"));
+void add_period(const Json& page, Table& head) {
   head.add_value("Period",
                  fmt::format("{} to {} (UTC)", text_at(page, "from"), text_at(page, "to")));
+  if (!flag_at(page, "complete")) head.add_value("Notice", "some tasks are not counted yet");
+}
+
+}  // namespace
+
+std::string describe_usage_of_projects(const Json& page, std::size_t width) {
+  Table head, table = usage_table("PROJECT");
+  add_period(page, head);
+  for (const Json& row : list_at(page, "projects"))
+    table.add(
+        usage_line("", text_at(row, "project"), row, number_at(row, "stored_bytes").value_or(0)));
+  table.add(usage_line("", "total", member_at(page, "total"),
+                       number_at(page, "stored_bytes").value_or(0)));
+  return head.text(width) + "\n" + table.text(width);
+}
+
+std::string describe_usage(const Json& page, std::size_t width) {
+  Table head, table = usage_table("CIRCUIT");
+  head.add_value("Project", text_at(page, "project"));
   head.add_value("Stored now",
                  fmt::format("{} of {}", size_text(number_at(page, "stored_bytes").value_or(0)),
                              size_text(number_at(page, "most_stored_bytes").value_or(0))));
-  if (!flag_at(page, "complete")) head.add_value("Notice", "some tasks are not counted yet");
-
-  Table table(
-      {"DAY", "CIRCUIT", "PROOFS", "FAILED", "CANCELLED", "WORKER SECONDS", "INPUTS", "FILES"});
+  add_period(page, head);
   for (const Json& row : list_at(page, "usage")) {
     const std::string circuit =
         text_at(row, "circuit") + (flag_at(row, "deleted") ? " (deleted)" : "");

@@ -29,6 +29,7 @@ std::string describe_circuits(const Json& list, std::size_t width);
 std::string describe_revocation(const Json& revocation, std::size_t width);
 std::string describe_deletion(const Json& deletion, std::size_t width);
 std::string describe_usage(const Json& page, std::size_t width);
+std::string describe_usage_of_projects(const Json& page, std::size_t width);
 
 // Shows Raft terms and members' addresses only if the answer is from a coordinator, not a gateway.
 std::string describe_cluster(const Json& cluster, std::size_t width);

@@ -77,6 +77,14 @@ TEST(AccountText, ShowsUsageWithItsTotal) {
             HasSubstr("0.5 KiB"), HasSubstr("total             2,000"), Not(HasSubstr("DAY"))));
 }
 
+TEST(AccountText, ShowsTheUsageOfAllProjects) {
+  const Json page = Json::parse(R"({"complete": true, "total": {"proofs": 9}, "projects": [
+      {"project": "bank", "proofs": 2}, {"project": "shop", "proofs": 7}]})");
+  EXPECT_THAT(
+      describe_usage_of_projects(page, cli::kAnyWidth),
+      AllOf(HasSubstr("PROJECT  PROOFS"), HasSubstr("shop     7"), HasSubstr("total    9")));
+}
+
 TEST(TaskText, ListsTasks) {
   const Json page = Json::parse(R"({"tasks": [
       {"task_id": "0198-1", "status": "running", "progress": 0.5, "circuit": "vote@1"},
