@@ -5,11 +5,12 @@
 #
 # The circuit is a Merkle path in circom, so deep that witness and proof take about MILLISECONDS (65) on one thread, unless
 # DEPTH is given. In each round, one prover for each core runs alone, and then the cluster proves the registered circuit.
-# No key is prepared. Prints the medians of the rounds, and their ranges. Run nothing else meanwhile.
+# The cluster's rate counts while its queue is full. No key is prepared. Prints the medians of the rounds, and their ranges.
+# Run nothing else meanwhile.
 set -euo pipefail
 top=$(cd "$(dirname "$0")/../.." && pwd)
 cd "$top"
-case ${1:-} in --help | -h) sed -n '2,8s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
+case ${1:-} in --help | -h) sed -n '2,9s/^# \{0,1\}//p' "$0"; exit 0 ;; esac
 rounds=${1:-5} seconds=${2:-15} wanted_ms=${3:-65}
 cores=$(nproc)
 ((cores <= 4)) || { echo "the load is too small for $cores cores: use taskset -c 0,1 $0" >&2; exit 2; }
@@ -72,9 +73,9 @@ measure_provers() {
 measure_cluster() {
   local before after tasks rate kind TIMEFORMAT='%U + %S'
   before=$(ticks)
-  { time load --count $((cores * runs)) --duration 3600 --json >"$work/load"; } 2>"$work/load-time"
+  { time load --count $((cores * runs + 16)) --duration 3600 --json >"$work/load"; } 2>"$work/load-time"
   after=$(ticks)
-  tasks=$(jq .tasks.completed "$work/load") rate=$(jq .completed_per_second "$work/load")
+  tasks=$(jq .tasks.completed "$work/load") rate=$(jq .steady_per_second "$work/load")
   record "cluster, tasks/s" "$rate"
   record "cluster, % of the provers alone" "100 * $rate / $alone"
   record "ms per task: all cores, also idle" "1000 * $cores / $rate"

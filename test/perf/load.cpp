@@ -108,8 +108,9 @@ class Load {
   asio::awaitable<void> serve(ClientPtr client, std::uint64_t number, Steady::time_point due_at) {
     Sample sample;
     co_await follow(*client, number, due_at, sample);
-    samples_.push_back(std::move(sample));
     last_end_ = Steady::now();
+    sample.ended_at_ms = ms_of(last_end_ - start_);
+    samples_.push_back(std::move(sample));
     idle_.push_back(std::move(client));
     if (busy_-- == options_.connections) room_.cancel();
     if (busy_ == 0 && !dispatching_) signals_.cancel();

@@ -35,6 +35,7 @@ struct Sample {
   int status = 0;     // The POST's status, or 0 if no answer came.
   std::string error;  // This says why no answer came, or why the task could not be followed.
   std::optional<double> accepted_ms;  // The time when the 202 arrived.
+  double ended_at_ms = 0;             // This time counts from the start of the load.
   // The remaining fields are set only in Mode::end_to_end.
   std::string task_status;                   // The last status that was seen.
   std::size_t polls_failed = 0;              // These polls got no answer, or one other than 200.
@@ -44,7 +45,7 @@ struct Sample {
 };
 
 struct LoadResult {
-  std::vector<Sample> samples;
+  std::vector<Sample> samples;              // In the order of their ends.
   std::chrono::duration<double> elapsed{};  // The time until the end of the last request.
 };
 

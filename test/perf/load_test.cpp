@@ -82,6 +82,13 @@ TEST(Load, FollowsTasksToTheirEnd) {
   EXPECT_EQ(report_of(result, options)["tasks"]["completed"], 3);
 }
 
+TEST(Load, LeavesTheStartAndTheEndOutOfTheSteadyRate) {
+  LoadResult result;
+  for (const double ms : {900, 1000, 1100, 1200, 1900, 5000})
+    result.samples.push_back({.ended_at_ms = ms, .task_status = "completed"});
+  EXPECT_EQ(report_of(result, {.connections = 2})["steady_per_second"], 10);
+}
+
 TEST(Load, CountsRefusals) {
   const FakeGateway gateway(std::chrono::milliseconds(0), 429);
   const LoadOptions options{.mode = Mode::end_to_end, .connections = 1, .max_requests = 2};

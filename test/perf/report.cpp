@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -31,6 +32,14 @@ ordered_json times_of(const std::vector<Sample>& samples,
   return json_of(percentiles_of(std::move(values)));
 }
 
+// Leaves out the first and the last requests, during which workers wait for tasks.
+double steady_rate(std::span<const Sample> samples, std::size_t connections) {
+  const double start_ms = samples[connections - 1].ended_at_ms;
+  const auto middle = samples.subspan(connections, samples.size() - 2 * connections);
+  const auto completed = std::ranges::count(middle, "completed", &Sample::task_status);
+  return 1000 * static_cast<double>(completed) / (middle.back().ended_at_ms - start_ms);
+}
+
 }  // namespace
 
 ordered_json report_of(const LoadResult& result, const LoadOptions& options) {
@@ -55,6 +64,8 @@ ordered_json report_of(const LoadResult& result, const LoadOptions& options) {
   if (end_to_end) {
     const auto completed = static_cast<double>(tasks["completed"]);
     report["completed_per_second"] = rounded(completed / seconds);
+    if (samples.size() > 2 * options.connections)
+      report["steady_per_second"] = rounded(steady_rate(samples, options.connections));
   }
   report["statuses"] = statuses;
   report["errors"] = errors;
