@@ -35,7 +35,7 @@ zkp_module(cluster/consensus/raft DEPS base/text io/certificates cluster/consens
 target_link_libraries(zkp_cluster_consensus_raft PUBLIC ${ZKP_RAFT} ${ZKP_UV})
 
 # --- What the programs need of the prover: the built-in circuits, two interfaces, and their implementations -------------------
-zkp_module(cluster/catalogue FIRST_CURVE DEPS prover/circom/formats base/crypto base/json statement)
+zkp_module(cluster/catalogue FIRST_CURVE DEPS prover/circom/formats base/crypto base/json statement TEST_DEPS prover/tools/check)
 # Each family of circuits gives the same names to its parts.
 file(GLOB families CONFIGURE_DEPENDS catalogue/*_family.cpp)
 set_source_files_properties(${families} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -122,6 +122,23 @@ export const bugs = {
       signal output left <== balance - amount;`,
     finds: ["unbounded_term:main.left"],
   },
+  flag: {
+    body: `signal input role, secret, square;
+      signal isAdmin <-- role == 7; isAdmin * (isAdmin - 1) === 0; // faulty
+      signal isAdmin <== IsEqual()([role, 7]); // repaired
+      signal isOwner <== IsEqual()([secret * secret, square]);
+      isAdmin + isOwner - isAdmin * isOwner === 1;`,
+    public: "square",
+    finds: ["free_signal:main.isAdmin", "unused_input:main.role"],
+  },
+  three_values: {
+    body: `signal input vote, first, second;
+      first === second;
+      signal partial <== vote * (vote - 1); partial * (vote - 2) === 0; // repaired
+      signal output isLow <== LessThan(2)([vote, 2]);`,
+    public: "first, second",
+    finds: ["unbounded_operand:main.vote"],
+  },
   skip: {
     body: `signal input secret, square;
       signal input skip; // faulty

@@ -2,7 +2,7 @@
 //
 //   ZKP=build/release/bin/zkp node test/interop/circuit_check.mjs
 import { strict as assert } from "node:assert";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync, utimesSync } from "node:fs";
 import * as snarkjs from "snarkjs";
 import { bugs, sourceOf } from "./circuit_bugs.mjs";
 import { check, compileText, file, readJson, runChecks, saved, zkp, zkpOk, zkpRefuses } from "./tools.mjs";
@@ -51,6 +51,25 @@ function checkRemovedInputs() {
     const report = checked(compileText("sum", sourceOf(sum), `--${level}`).r1cs);
     assert.deepEqual([report.passed, report.outputs.at(-1).verdict], [true, verdict], level);
   }
+  const onlySum = "signal input a, b; signal output sum <== a + b;";
+  assert.ok(!checked(compileText("sum", sourceOf({ body: onlySum }), "--O2").r1cs).ids.includes("unused_input:main.a"));
+  const rest = "signal input z, w; signal two <== sum - a - b + 2; signal twice <== two * z; signal output product <== twice * w;";
+  assert.ok(checked(compileText("round", sourceOf({ body: onlySum + rest }), "--O2round", "1").r1cs).passed);
+}
+
+function checkOlderProgram() {
+  const { r1cs } = compileText("copy", sourceOf({ body: "signal input x; signal output y <-- x * x;" }), "--O1");
+  assert.equal(checked(r1cs).passed, false);
+  const repaired = compileText("repaired", sourceOf({ body: "signal input x; signal output y <== x;" }), "--O1");
+  utimesSync(file("copy_js/copy.wasm"), 1, 1);
+  assert.ok(checked(repaired.r1cs, "--wasm", file("copy_js/copy.wasm")).passed);
+}
+
+function checkUnusedInputInLongCircuit() {
+  const body = `signal input a, b, unused; signal squares[401], copies[400]; squares[0] <== a;
+    for (var i = 0; i < 400; i++) { copies[i] <== squares[i]; squares[i + 1] <== copies[i] * copies[i]; }
+    signal hint <-- b; signal output y <== hint * squares[400] + b;`;
+  assert.ok(checked(compileText("long", sourceOf({ body }), "--O1").r1cs).ids.includes("free_signal:main.hint"));
 }
 
 function checkInputThatIsAnOutput() {
@@ -87,11 +106,12 @@ function checkProgram() {
   const withInputs = (path, x) => checked(path, "--inputs", saved("x.json", { x }));
   assert.deepEqual(withInputs(r1cs, 4).ids, []);
   const refused = withInputs(r1cs, 7);
-  assert.deepEqual([refused.passed, refused.ids], [false, ["missing_constraint:main.x"]]);
+  assert.deepEqual([refused.passed, refused.ids], [false, ["missing_constraint:x.json"]]);
+  assert.equal(checked(r1cs, "--inputs", saved("x.json", { x: 7 }), "--inputs", saved("y.json", { x: 7 })).ids.length, 2);
   assert.doesNotMatch(JSON.stringify(withInputs(r1cs, 987654321)), /987654321/);
   const other = compileText("other", sourceOf({ body: body.replace("2 * half", "3 * half") }), "--O1");
   const stale = checked(other.r1cs, "--wasm", file("program_js/program.wasm"), "--inputs", saved("x.json", { x: 4 }));
-  assert.deepEqual([stale.passed, stale.ids], [false, ["rejected_witness:main.half"]]);
+  assert.deepEqual([stale.passed, stale.ids], [false, ["rejected_witness:x.json"]]);
   assert.equal(zkpRefuses(/x\.json.*unknown/, "r1cs", "check", r1cs, "--inputs", saved("x.json", { unknown: 1 })), 2);
 }
 
@@ -117,6 +137,7 @@ function checkAcceptedFindings() {
 function checkFilesBeside() {
   const alone = saved("alone.r1cs", readFileSync(faulty("quotient")));
   assert.deepEqual(checked(alone).ids, ["not_unique:1"]);
+  assert.ok(checked(saved("step.r1cs", readFileSync(faulty("pool_step")))).ids.some((id) => /^free_signal:\d+\+\d+$/.test(id)));
   assert.equal(zkpRefuses(/add --wasm/, "r1cs", "check", alone, "--inputs", saved("x.json", {})), 2);
   const stale = saved("alone.sym", readFileSync(file("verdict_faulty.sym")));
   assert.match(JSON.stringify(checked(alone).warnings), /alone\.sym/);
@@ -144,6 +165,8 @@ await runChecks("circuit_check", async () => {
     await check(`r1cs check: the fault ${name} is found, and its repair is clean`, () => checkBug(name));
   await check("r1cs check: an output in the place of a private input is not accused", checkRemovedInputs);
   await check("r1cs check: nor are the signals that follow from such an output", checkInputThatIsAnOutput);
+  await check("r1cs check: nor is an output that only an older program shows to be no input", checkOlderProgram);
+  await check("r1cs check: an unused input hides no free signal", checkUnusedInputInLongCircuit);
   await check("r1cs check: --strict fails if the time runs out", checkTimeLimit);
   await check("r1cs check: inputs on which the program and the constraints disagree", checkProgram);
   await check("r1cs check: accepted findings, and SARIF", checkAcceptedFindings);

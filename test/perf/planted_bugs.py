@@ -1,70 +1,102 @@
 #!/usr/bin/env python3
-"""Deletes single constraints of circuits, and counts what `zkp r1cs check` makes of the copies.
+"""Plants one fault in each copy of some circuits, and counts what `zkp r1cs check` and other checkers make of the copies.
 
-    test/perf/planted_bugs.py [--copies N] [--seed N] FOLDER ...
+    test/perf/planted_bugs.py --circom PROGRAM [--copies N] [--seed N] [--circomspect PROGRAM] [--zkfuzz PROGRAM] FOLDER ...
 
-Each folder has main.r1cs, main.sym, main_js/main.wasm and input.json. circom drops exactly one constraint if a <== becomes
-a <--, so the copies stand for that fault too. Circuits that have an error as they are do not count.
+A copy lacks one statement with ===, or has <-- in place of one <==. Each folder has main.circom, input.json, and a compile.json
+whose member `include` lists the folders for -l. The sources are changed in place and restored, so give the script copies of them.
+Circuits that have an error as they are do not count. A checker finds a fault only with a report that the original does not get.
 """
 
 import argparse
 import collections
+import contextlib
 import json
 import os
 import random
+import re
 import statistics
-import struct
 import subprocess
 import tempfile
 import time
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 ZKP = os.environ.get("ZKP", str(Path(__file__).resolve().parents[2] / "build/release/bin/zkp"))
-TERM_BYTES = 36
-CONSTRAINT_COUNT_OFFSET = 60
+CONSTRAINT = re.compile(r"^[ \t]*(?!for\b|if\b|else\b)[\w(][^;{}\n]*===[^;\n]*;|<==|==>", re.MULTILINE)
+ZKFUZZ_SECONDS = 20
 
 
-class R1cs:
-    def __init__(self, path: Path) -> None:
-        self.data = path.read_bytes()
-        self.sections: dict[int, tuple[int, int]] = {}
-        at = 12
-        while at < len(self.data):
-            number, size = struct.unpack_from("<IQ", self.data, at)
-            self.sections[number] = (at + 12, size)
-            at += 12 + size
-        at, size = self.sections[2]
-        self.starts = [at]
-        while self.starts[-1] < at + size:
-            self.starts.append(self.read_row(self.starts[-1])[1])
-
-    def read_row(self, at: int) -> tuple[list[int], int]:
-        """Returns the wires of the constraint that begins here, and its end."""
-        wires: list[int] = []
-        for _ in range(3):
-            (count,) = struct.unpack_from("<I", self.data, at)
-            wires += [struct.unpack_from("<I", self.data, at + 4 + TERM_BYTES * i)[0] for i in range(count)]
-            at += 4 + TERM_BYTES * count
-        return wires, at
-
-    def without(self, row: int) -> bytearray:
-        copy, (first, size), (start, end) = bytearray(self.data), self.sections[2], self.starts[row : row + 2]
-        struct.pack_into("<I", copy, self.sections[1][0] + CONSTRAINT_COUNT_OFFSET, len(self.starts) - 2)
-        struct.pack_into("<Q", copy, first - 8, size - (end - start))
-        del copy[start:end]
-        return copy
+def run(*words: object, timeout: float | None = None) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([*map(str, words)], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, timeout=timeout)
 
 
-def check(r1cs: Path, folder: Path) -> Any:
-    files = ["--sym", folder / "main.sym", "--wasm", folder / "main_js/main.wasm", "--inputs", folder / "input.json"]
-    result = subprocess.run([ZKP, "r1cs", "check", "--json", r1cs, *map(str, files)], capture_output=True, text=True, check=False)
-    if result.returncode not in (0, 1):
-        raise RuntimeError(f"{folder}: status {result.returncode}: {result.stdout}{result.stderr}")
-    return json.loads(result.stdout)
+def without_comments(path: Path) -> str:
+    return re.sub(r"//[^\n]*|/\*.*?\*/", lambda comment: re.sub(r"[^\n]", " ", comment[0]), path.read_text(), flags=re.DOTALL)
 
 
-def outcome(report: Any, original: Any, instances: set[str]) -> str:
+@dataclass(frozen=True)
+class Fault:
+    file: Path
+    template: str
+    span: tuple[int, int]
+
+    @contextlib.contextmanager
+    def planted(self) -> Iterator[None]:
+        saved, text, (start, end) = self.file.read_bytes(), self.file.read_text(), self.span
+        self.file.write_text(text[:start] + {"<==": "<--", "==>": "-->"}.get(text[start:end], "assert(1);") + text[end:])
+        try:
+            yield
+        finally:
+            self.file.write_bytes(saved)
+
+    def __str__(self) -> str:
+        return f"{self.file.name}:{self.file.read_text().count('\n', 0, self.span[0]) + 1}"
+
+
+class Circuit:
+    def __init__(self, folder: Path, circom: str, output: Path) -> None:
+        self.folder, self.circom, self.output, self.main = folder, circom, output, folder / "main.circom"
+        self.includes = [folder / path for path in json.loads((folder / "compile.json").read_text())["include"]]
+        self.libraries = [word for path in self.includes for word in ("-l", path)]
+
+    def compile(self) -> bytes | None:
+        done = run(self.circom, self.main, "--O1", "--prime", "bn128", "--r1cs", "--sym", "--wasm", *self.libraries, "-o", self.output)
+        return (self.output / "main.r1cs").read_bytes() if done.returncode == 0 else None
+
+    def check(self) -> Any:
+        words = [ZKP, "r1cs", "check", "--json", self.output / "main.r1cs", "--inputs", self.folder / "input.json"]
+        return json.loads(subprocess.run([*map(str, words)], capture_output=True, text=True, check=False).stdout)
+
+    def templates(self) -> dict[str, str]:
+        """Returns the template of each number that the last compilation has given one."""
+        names = re.findall(rb"[\x01-\x7f]([A-Za-z_]\w*)_(\d+)_run", (self.output / "main_js/main.wasm").read_bytes())
+        return {number.decode(): name.decode() for name, number in names}
+
+    def faults(self) -> list[Fault]:
+        files, used, found = [self.main.resolve()], set(self.templates().values()), []
+        for file in files:
+            text = without_comments(file)
+            for name in re.findall(r'include\s+"([^"]+)"', text):
+                included = next(path.resolve() for folder in (file.parent, *self.includes) if (path := folder / name).exists())
+                files += [] if included in files else [included]
+            for match in CONSTRAINT.finditer(text):
+                templates = re.findall(r"\btemplate\s+(?:parallel\s+)?(\w+)", text[: match.start()])
+                found += [Fault(file, name, match.span()) for name in templates[-1:] if name in used]
+        return found
+
+    def instances_near(self, template: str) -> set[str]:
+        """Returns the instances of the template, with their parents and children, which name the same wires."""
+        templates = self.templates()
+        symbols = (line.split(",") for line in (self.output / "main.sym").read_text().splitlines())
+        instances = {name.rpartition(".")[0]: templates.get(number) for _, _, number, name in symbols}
+        own = {instance for instance, its in instances.items() if its == template}
+        return own | {name.rpartition(".")[0] for name in own} | {name for name in instances if name.rpartition(".")[0] in own}
+
+
+def outcome(circuit: Circuit, fault: Fault, report: Any, original: Any) -> str:
     verdicts = {output["verdict"] for output in report["outputs"]}
     counts = {finding["id"]: finding["count"] for finding in original["findings"]}
     warned = {f["instance"] for f in report["findings"] if f["severity"] == "warning" and counts.get(f["id"]) != f["count"]}
@@ -72,39 +104,91 @@ def outcome(report: Any, original: Any, instances: set[str]) -> str:
         return "two witnesses"
     if verdicts == {"proved_unique"}:
         return "proved unique"
-    return "a warning in an instance of the deleted constraint" if warned & instances else "missed"
+    return "a warning at the fault" if warned & circuit.instances_near(fault.template) else "missed"
+
+
+# Each of these returns the lines of a checker's findings.
+def inspect(circuit: Circuit, _: Fault) -> list[str]:
+    output = run(circuit.circom, circuit.main, "--inspect", "--O0", "--prime", "bn128", *circuit.libraries).stdout
+    return re.findall(r"warning\[CA.*", output)
+
+
+def circomspect(program: str, circuit: Circuit, fault: Fault) -> list[str]:
+    return re.findall(r"warning.*", run(program, fault.file, *(word for path in circuit.includes for word in ("-L", path))).stdout)
+
+
+def zkfuzz(program: str, circuit: Circuit, _: Fault) -> list[str]:
+    with contextlib.suppress(subprocess.TimeoutExpired):
+        return re.findall(r"NOT SAFE", run(program, circuit.main, *circuit.libraries, timeout=ZKFUZZ_SECONDS).stdout)[:1]
+    return []
+
+
+class Experiment:
+    def __init__(self, arguments: argparse.Namespace) -> None:
+        self.choice, self.copies, self.sample = random.Random(arguments.seed), arguments.copies, arguments.sample
+        self.peers: dict[str, Callable[[Circuit, Fault], list[str]]] = {"circom --inspect": inspect}
+        if arguments.circomspect:
+            self.peers["circomspect"] = lambda circuit, fault: circomspect(arguments.circomspect, circuit, fault)
+        if arguments.zkfuzz:
+            self.peers["zkFuzz"] = lambda circuit, fault: zkfuzz(arguments.zkfuzz, circuit, fault)
+        self.outcomes: collections.Counter[str] = collections.Counter()
+        self.open_copies = 0
+        self.compared: dict[str, list[tuple[bool, float]]] = collections.defaultdict(list)
+
+    def try_circuit(self, circuit: Circuit) -> None:
+        r1cs = circuit.compile()
+        original, faults, left = circuit.check(), circuit.faults(), self.copies
+        self.choice.shuffle(faults)
+        while original["passed"] and faults and left:
+            fault = faults.pop()
+            with fault.planted():
+                if circuit.compile() in (None, r1cs):
+                    continue
+            start = time.monotonic()
+            report = circuit.check()
+            seconds, result = time.monotonic() - start, outcome(circuit, fault, report, original)
+            print(f"{circuit.folder.name} {fault}: {result}", flush=True)
+            self.outcomes[result] += 1
+            left -= 1
+            if result != "proved unique":
+                self.open_copies += 1
+                if self.open_copies % self.sample == 0:
+                    self.compared["zkp r1cs check"].append((result != "missed", seconds))
+                    self.compare(circuit, fault)
+
+    def compare(self, circuit: Circuit, fault: Fault) -> None:
+        for name, findings in self.peers.items():
+            start = time.monotonic()
+            with fault.planted():
+                after = collections.Counter(findings(circuit, fault))
+            seconds = time.monotonic() - start
+            self.compared[name].append((bool(after and after - collections.Counter(findings(circuit, fault))), seconds))
+
+    def print_summary(self) -> None:
+        for result, count in self.outcomes.most_common():
+            print(f"{count:5} {result}")
+        for name, results in self.compared.items():
+            found, seconds = zip(*results, strict=True)
+            print(
+                f"{name} misses {found.count(False)} of {len(found)}, in {sum(seconds):.0f} s (median {statistics.median(seconds):.2f} s)."
+            )
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folders", nargs="+", type=Path)
-    parser.add_argument("--copies", type=int, default=50, help="of each circuit")
+    parser.add_argument("--copies", type=int, default=5, help="of each circuit, at most")
+    parser.add_argument("--sample", type=int, default=1, metavar="N", help="other checkers get every Nth copy that is not proved unique")
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--circom", required=True, metavar="PROGRAM")
+    parser.add_argument("--circomspect", metavar="PROGRAM")
+    parser.add_argument("--zkfuzz", metavar="PROGRAM", help=f"It is stopped after {ZKFUZZ_SECONDS} s")
     arguments = parser.parse_args()
-    choice = random.Random(arguments.seed)
-    outcomes: collections.Counter[str] = collections.Counter()
-    seconds = []
+    experiment = Experiment(arguments)
     with tempfile.TemporaryDirectory() as scratch:
-        copy = Path(scratch) / "copy.r1cs"
         for folder in arguments.folders:
-            r1cs, original = R1cs(folder / "main.r1cs"), check(folder / "main.r1cs", folder)
-            if not original["passed"]:
-                continue
-            symbols = (line.split(",") for line in (folder / "main.sym").read_text().splitlines())
-            instance_of = {int(wire): name.rpartition(".")[0] for _, wire, _, name in symbols}
-            rows = range(len(r1cs.starts) - 1)
-            for row in choice.sample(rows, min(arguments.copies, len(rows))):
-                copy.write_bytes(r1cs.without(row))
-                start = time.monotonic()
-                report = check(copy, folder)
-                seconds.append(time.monotonic() - start)
-                result = outcome(report, original, {instance_of[wire] for wire in r1cs.read_row(r1cs.starts[row])[0] if wire})
-                outcomes[result] += 1
-                if result == "missed":
-                    print(f"missed: constraint {row} of {folder}")
-    for result, count in outcomes.most_common():
-        print(f"{count:5} {result}")
-    print(f"A check took {statistics.median(seconds):.2f} s in the median, and at most {max(seconds):.1f} s.")
+            experiment.try_circuit(Circuit(folder, arguments.circom, Path(scratch)))
+    experiment.print_summary()
 
 
 if __name__ == "__main__":

@@ -6,6 +6,9 @@
 
 #include "cluster/catalogue/family.h"
 #include "cluster/catalogue/testing.h"
+#include "prover/circom/formats/r1cs.h"
+#include "prover/math/kernels/kernels.h"
+#include "prover/tools/check/check.h"
 
 // Checks that the built-in circuits are sound: no wrong witness satisfies their constraints.
 namespace zkp::cluster::catalogue {
@@ -198,6 +201,21 @@ TEST(Soundness, AcceptsExactlyTheValuesInARange) {
     RC_ASSERT(range_can_be_proved({math::Fr::from_u64(min), math::Fr::from_u64(max),
                                    math::Fr::from_u64(value)}) == (min <= value && value <= max));
   }));
+}
+
+TEST(Soundness, TheCheckerOfCircuitsProvesAllOutputsUniqueWithoutAWarning) {
+  base::SeededRandom random(1);
+  for (const CatalogueEntry& entry : catalogue()) {
+    const base::Bytes r1cs =
+        circom::write_r1cs(build(Shape::parse(entry.example_shape).value()).value());
+    const auto report =
+        prover::tools::check::check_circuit({.r1cs = r1cs}, {math::portable_kernels(), random})
+            .value();
+    for (const auto& finding : report.findings)
+      ADD_FAILURE() << entry.name << ": " << finding.message;
+    for (const auto& output : report.outputs)
+      EXPECT_EQ(output.verdict, prover::tools::check::Verdict::proved_unique) << entry.name;
+  }
 }
 
 TEST(Soundness, IndexBitsMustBeZeroOrOne) {

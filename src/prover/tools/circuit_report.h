@@ -32,6 +32,7 @@ struct CheckedCircuit {
   base::ByteView r1cs;
   std::string_view sym = {};
   const engine::WitnessProgram* program = nullptr;
+  bool is_program_older = false;  // It may then be for an earlier version of the constraints.
   std::span<const GivenInputs> inputs = {};  // REQUIRES: it is empty without a program.
   Accepted accepted = {};
   SearchLimits options = {};

@@ -19,6 +19,13 @@ std::string given_or_found(const std::string& given, std::initializer_list<std::
   return found == usual.end() ? "" : *found;
 }
 
+// circom writes the .wasm last, but a checkout or a copy can write it a moment earlier.
+bool is_clearly_older(const std::string& path, const std::string& other) {
+  std::error_code error;
+  return std::filesystem::last_write_time(path, error) + std::chrono::seconds(2) <
+         std::filesystem::last_write_time(other, error);
+}
+
 base::Result<tools::check::CircuitReport> check_with(const FilesToCheck& files, base::ByteView r1cs,
                                                      const prover::Job& job) {
   const tools::CurveTools& tools = tools_of_file(r1cs);
@@ -37,6 +44,7 @@ base::Result<tools::check::CircuitReport> check_with(const FilesToCheck& files, 
     ZKP_TRY(wasm, about(base::Subject::wasm, UserFile::open(files.wasm, Kind::wasm)));
     ZKP_TRY_FILE(program, files.wasm, about(base::Subject::wasm, read_program(*wasm)));
     circuit.program = program.get();
+    circuit.is_program_older = is_clearly_older(files.wasm, files.r1cs);
   }
   std::vector<tools::check::GivenInputs> inputs;
   for (const std::string& path : files.inputs) {

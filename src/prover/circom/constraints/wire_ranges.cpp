@@ -62,6 +62,10 @@ class RangeProver {
       if (!c.empty()) continue;
       find_test_for_zero(a, b);
       find_test_for_zero(b, a);
+      if (incidence_.wires_of(row).size() != 2) continue;
+      std::size_t rows_left = kMaxCases;
+      if (const auto roots = roots_of_product(a, b, rows_left))
+        learn(roots->wire, roots->range, kNoRow);
     }
     for (; !queue_.empty() && !stop.stop_requested(); queue_.pop_front()) {
       const std::uint32_t row = queue_.front();
@@ -128,6 +132,32 @@ class RangeProver {
       if (constant.is_zero() || coefficient_of(x, c) != -constant) continue;
       if (is_multiple(a, tested) || is_multiple(b, tested)) learn(x, FieldInterval::bit(), kNoRow);
     }
+  }
+
+  // A product such as v (v - 1) (v - 2) has a wire for each partial product, and is 0 only at its roots.
+  struct Roots {
+    std::uint32_t wire;
+    FieldInterval range;
+  };
+  std::optional<Roots> roots_of_product(Combination a, Combination b,
+                                        std::size_t& rows_left) const {
+    const auto of_a = roots_of_factor(a, rows_left), of_b = roots_of_factor(b, rows_left);
+    if (!of_a || !of_b || of_a->wire != of_b->wire) return std::nullopt;
+    return Roots{of_a->wire, hull(of_a->range, of_b->range)};
+  }
+  std::optional<Roots> roots_of_factor(Combination factor, std::size_t& rows_left) const {
+    if (factor.empty() || factor.size() > 2) return std::nullopt;
+    const std::uint32_t wire = std::ranges::max(factor, {}, &Term::wire).wire;
+    const Fr slope = coefficient_of(wire, factor), constant = coefficient_of(0, factor);
+    if (wire == 0 || slope.is_zero() || !has_no_other_wire(wire, factor)) return std::nullopt;
+    if (constant.is_zero() && incidence_.rows_of(wire).size() == 2) {
+      for (const std::uint32_t row : incidence_.rows_of(wire)) {
+        const auto [a, b, c] = constraint(row);
+        if (c.size() != 1 || c[0].wire != wire || rows_left == 0) continue;
+        if (const auto roots = roots_of_product(a, b, --rows_left)) return roots;
+      }
+    }
+    return Roots{wire, FieldInterval::point(-constant * quick_inverse(slope))};
   }
 
   [[nodiscard]] FieldInterval solve(const Constraint& row, std::uint32_t wire,

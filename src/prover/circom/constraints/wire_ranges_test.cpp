@@ -73,6 +73,9 @@ TEST(WireRanges, NeedsBothConstraintsOfATestForZero) {
 TEST(WireRanges, DoesNotTakeATritOrAHalfForABit) {
   EXPECT_EQ(ranges_of(3, {row({{1, 1}}, {{0, -1}, {1, 1}}, {{2, 1}}),
                           row({{2, 1}}, {{0, -2}, {1, 1}})})[1],
+            (ValueRange{0, 2}));
+  EXPECT_EQ(ranges_of(4, {row({{1, 1}}, {{0, -1}, {3, 1}}, {{2, 1}}),
+                          row({{2, 1}}, {{0, -2}, {1, 1}})})[1],
             kAny);
   EXPECT_EQ(ranges_of(3, {bit(1), row({}, {}, {{1, 1}, {2, -2}})})[2], kAny);
 }

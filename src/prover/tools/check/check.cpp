@@ -98,16 +98,21 @@ class CircuitChecker {
     for (const circom::SparseMatrix* matrix : {&system_.a, &system_.b, &system_.c}) {
       for (const Term& term : matrix->row(*broken)) last = std::max(last, term.wire);
     }
-    add_example(findings_.add_in_template(kinds::kRejectedWitness, label_of(system_, last)),
-                run.file, *std::move(run.witness));
+    findings_.add_for_inputs(kinds::kRejectedWitness, run.file, label_of(system_, last),
+                             *std::move(run.witness));
     return {};
   }
 
   void search_second_witnesses(bool is_quick) {
-    if (removed_.may_be_anywhere()) return;
+    if (removed_.may_be_anywhere() && is_optimised_) return;
     evidence_.examine_doubts([&](Wire wire) { return names_.place_of(label(wire)); });
     if (!is_quick) evidence_.force_divisors_to_zero();
     for (WitnessPair& pair : evidence_.take_pairs()) {
+      refuted_places_.insert(names_.place_of(label(pair.wire)));
+      if (removed_.may_be_anywhere()) {
+        findings_.add_in_template(kinds::kFreeOrStandIn, label(pair.wire));
+        continue;
+      }
       const Doubt& doubt = uniqueness_.doubts[uniqueness_.causes[pair.wire]];
       FindingList::Group& group =
           findings_.add_in_template(kind_of_pair(doubt.kind), label(pair.wire));
@@ -118,12 +123,13 @@ class CircuitChecker {
       count_if_unused(pair.wire, group);
       group.witnesses.push_back(std::move(pair.first));
       group.witnesses.push_back(std::move(pair.second));
-      refuted_places_.insert(names_.place_of(label(pair.wire)));
     }
     for (const auto& [place, loose] : evidence_.loose_wires()) {
       // After --O2, the search fails far from a wire even if the constraints determine it.
       if (refuted_places_.contains(place) || (is_optimised_ && !loose.has_second_witness)) continue;
-      findings_.add_in_template(kinds::kFreeSignal, label(loose.wire));
+      findings_.add_in_template(
+          removed_.may_be_anywhere() ? kinds::kFreeOrStandIn : kinds::kFreeSignal,
+          label(loose.wire));
     }
   }
 
@@ -137,12 +143,15 @@ class CircuitChecker {
       if (circuit_.rows_of(wire).empty())
         count_if_unused(wire, findings_.add_at_use(kinds::kUnusedOutput, output));
     }
-    if (!is_optimised_ && removed_.labels().size() > open_stand_ins) {
+    // After --O1, an output stands for one input at most. After --O2, it can stand for a sum.
+    const bool may_be_in_sum = open_stand_ins > 0 && removed_.may_be_in_sums();
+    if (!is_optimised_ && !may_be_in_sum && removed_.labels().size() > open_stand_ins) {
       for (const std::uint64_t input : removed_.labels())
         findings_.add_at_use(kinds::kUnusedInput, input);
     }
     int examples = 0;
-    for (const Hazard& hazard : without_ends_of_loops(find_hazards(circuit_, uniqueness_))) {
+    for (const Hazard& hazard :
+         without_ends_of_loops(find_hazards(circuit_, uniqueness_, effort_))) {
       const std::uint64_t signal = label(hazard.wire);
       const bool is_alias = hazard.kind == Hazard::Kind::aliased_bits;
       if (is_alias && refuted_places_.contains(names_.place_of(signal))) continue;
@@ -191,13 +200,6 @@ class CircuitChecker {
     if (circuit_.is_public(wire) && circuit_.rows_of(wire).empty()) ++group.unused_public_count;
   }
 
-  static void add_example(FindingList::Group& group, const std::string& file,
-                          circom::Witness witness) {
-    if (!group.witnesses.empty()) return;
-    group.file = file;
-    group.witnesses.push_back(std::move(witness));
-  }
-
   // An input without a wire cannot be fixed, and the program may have refused its value.
   void try_refused_inputs(const ProgramRun& run) {
     const std::uint64_t first_input = std::uint64_t{system_.public_output_count} + 1;
@@ -216,8 +218,8 @@ class CircuitChecker {
     auto witness = can_fix_all ? evidence_.find_witness_with(fixed) : std::nullopt;
     base::wipe(fixed.data(), fixed.size() * sizeof(Term));
     if (witness)
-      return add_example(findings_.add_at_use(kinds::kMissingConstraint, first_input), run.file,
-                         *std::move(witness));
+      return findings_.add_for_inputs(kinds::kMissingConstraint, run.file, first_input,
+                                      *std::move(witness));
     report_.not_checked.push_back(
         fmt::format("Anything with {}: the witness program refuses these inputs, and no witness "
                     "with them was found.",
@@ -252,6 +254,10 @@ class CircuitChecker {
       list.emplace_back(
           "Most patterns of warnings, which --O2 hides. Compile the circuit with --O1 for this "
           "check.");
+    if (removed_.may_be_anywhere())
+      list.emplace_back(
+          "Whether there are second witnesses, because circom has removed private inputs. Compile "
+          "the circuit with --O0 for this check.");
     if (files.inputs.empty())
       list.emplace_back(
           "Whether the witness program agrees with the constraints. That needs the .wasm and "
@@ -298,7 +304,8 @@ base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job
   const auto run_again = [&](unsigned seed) {
     return run_on_random_inputs(*files.program, system, symbols, seed, effort, job);
   };
-  if (files.program != nullptr) removed.rule_out_stand_ins(runs, run_again, effort);
+  if (files.program != nullptr && !files.is_program_older)
+    removed.rule_out_stand_ins(runs, run_again, effort);
 
   ZKP_CHECK(begin_step(0.1, "ranges"));
   const NormalCircuit circuit(system, job.stop);

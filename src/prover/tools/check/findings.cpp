@@ -1,6 +1,7 @@
 #include "prover/tools/check/findings.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include <fmt/format.h>
 
@@ -11,6 +12,20 @@ FindingList::Group& FindingList::add(const Kind& kind, std::string key, std::uin
   Group& group = groups_.try_emplace({kind.name, std::move(key)}, &kind).first->second;
   group.signals.insert(label);
   return group;
+}
+
+void FindingList::add_for_inputs(const Kind& kind, const std::string& file, std::uint64_t label,
+                                 circom::Witness witness) {
+  Group& group = groups_[{kind.name, file}] = {.kind = &kind, .signals = {label}, .file = file};
+  group.witnesses.push_back(std::move(witness));
+}
+
+// Without names, one finding has all signals of its kind, so a further one must change the id.
+std::string FindingList::subject_of_id(const Group& group) const {
+  if (!group.file.empty()) return std::filesystem::path(group.file).filename().string();
+  const std::string path = names_.path_of(*group.signals.begin());
+  const std::size_t others = group.signals.size() - 1;
+  return names_.are_known() || others == 0 ? path : fmt::format("{}+{}", path, others);
 }
 
 FindingList::Group& FindingList::add_in_template(const Kind& kind, std::uint64_t label) {
@@ -33,7 +48,7 @@ void FindingList::finish(const Accepted& accepted, CircuitReport& report) && {
     const std::vector signals(group->signals.begin(), group->signals.end());
     const std::vector outputs(group->outputs.begin(), group->outputs.end());
     const std::string subject = names_.list(signals), details = group->file + names_.list(outputs);
-    std::string id = fmt::format("{}:{}", group->kind->name, names_.path_of(signals[0]));
+    std::string id = fmt::format("{}:{}", group->kind->name, subject_of_id(*group));
     if (const int number = ++uses[id]; number > 1) ++uses[id += fmt::format(":{}", number)];
     const auto reason = accepted.find(id);
     report.findings.push_back(

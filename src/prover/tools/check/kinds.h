@@ -57,6 +57,11 @@ inline constexpr Kind kFreeSignal{"free_signal", warning,
                                   "No constraint determines {0}. A prover can choose it, and so "
                                   "bypass what it should be computed from.",
                                   kConstrainIt};
+inline constexpr Kind kFreeOrStandIn{
+    "free_signal", warning,
+    "No constraint determines {0}. Unless circom has put it in the place of a private input, a "
+    "prover can choose it.",
+    "Compile the circuit with --O0 for this check, so that all inputs keep their wires."};
 inline constexpr Kind kUnusedOutput{"free_signal", warning,
                                     "No constraint has the output {0}. Unless it merely repeats "
                                     "private inputs, a prover can give it any value.",

@@ -61,7 +61,6 @@ void RemovedInputs::rule_out_stand_ins(
     std::span<const ProgramRun> runs,
     base::FunctionRef<std::optional<ProgramRun>(unsigned)> run_again, WorkMeter& effort) {
   constexpr std::uint64_t kMaxSignals = 160, kMaxWires = 4096;
-  for (const ProgramRun& run : runs) rule_out_copies(run);
   const std::uint64_t signals =
       std::uint64_t{system_.public_count()} + system_.private_input_count + 1;
   const bool is_small = signals <= kMaxSignals && system_.wire_count <= kMaxWires;
@@ -69,20 +68,28 @@ void RemovedInputs::rule_out_stand_ins(
                               : simplification_ == Simplification::equalities ? 2
                                                                               : 0;
   std::vector<Combination> equations;
+  std::vector<ProgramRun> random_runs;
   for (unsigned seed = 0; seed < seeds && !stand_ins_.empty() && effort.time_left().count() > 0;
        ++seed) {
-    const std::optional<ProgramRun> run = run_again(seed);
+    std::optional<ProgramRun> run = run_again(seed);
     if (!run) continue;
-    rule_out_copies(*run);
-    if (!is_small) continue;
-    Combination& equation = equations.emplace_back();
+    Combination equation;
     const auto add = [&](const math::Uint256& value) {
       equation.push_back({static_cast<Wire>(equation.size() + 1), Fr::from_standard(value)});
     };
-    std::ranges::for_each(run->witness->reveal().subspan(1, system_.public_output_count), add);
-    std::ranges::for_each(run->values.reveal(), add);
-    add({1});
-    tidy(equation);
+    if (is_small) {
+      std::ranges::for_each(run->witness->reveal().subspan(1, system_.public_output_count), add);
+      std::ranges::for_each(run->values.reveal(), add);
+      add({1});
+      tidy(equation);
+      equations.push_back(std::move(equation));
+    }
+    if (random_runs.size() < 2) random_runs.push_back(*std::move(run));
+  }
+  // One round of --O2 can look like --O1, and only the equations show that an output is a sum.
+  if (equations.size() < 2 * signals) {
+    for (const ProgramRun& run : runs) rule_out_copies(run);
+    for (const ProgramRun& run : random_runs) rule_out_copies(run);
   }
   const Combination zeros = solve_together(std::move(equations), effort);
   for (const Term& zero : zeros) std::erase(stand_ins_, zero.wire);

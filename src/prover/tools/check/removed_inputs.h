@@ -23,6 +23,9 @@ class RemovedInputs {
   [[nodiscard]] std::span<const std::uint64_t> labels() const { return labels_; }
   // Returns whether any wire may stand for an input. Otherwise only the outputs of stand_ins() may.
   [[nodiscard]] bool may_be_anywhere() const;
+  [[nodiscard]] bool may_be_in_sums() const {
+    return simplification_ != Simplification::equalities;
+  }
   [[nodiscard]] std::span<const Wire> stand_ins() const { return stand_ins_; }
 
   // Drops the outputs that the program's results show to be something else. `run_again` takes a seed.

@@ -107,9 +107,9 @@ void NormalCircuit::assign_roles(const circom::ConstraintSystem& original) {
     if (given <= original.public_output_count) {
       roles_[wire] |= kOutput;
       outputs_.push_back(wire);
-    } else if (is_input_wire(original, given) && wire != 0 && !is_input(wire)) {
-      roles_[wire] |= kInput;
-      inputs_.push_back(wire);
+    } else if (is_input_wire(original, given) && wire != 0) {
+      if (!is_input(wire)) inputs_.push_back(wire);
+      roles_[wire] |= is_input(wire) ? kTwoInputs : kInput;
     }
   }
   for (Row row = 0; row < row_count(); ++row) {

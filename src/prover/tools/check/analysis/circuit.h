@@ -48,6 +48,7 @@ class NormalCircuit {
   [[nodiscard]] std::span<const Wire> inputs() const { return inputs_; }
   [[nodiscard]] std::span<const Wire> outputs() const { return outputs_; }
   [[nodiscard]] bool is_input(Wire wire) const { return (roles_[wire] & kInput) != 0; }
+  [[nodiscard]] bool joins_inputs(Wire wire) const { return (roles_[wire] & kTwoInputs) != 0; }
   [[nodiscard]] bool is_output(Wire wire) const { return (roles_[wire] & kOutput) != 0; }
   [[nodiscard]] bool is_public(Wire wire) const { return (roles_[wire] & kPublic) != 0; }
 
@@ -60,7 +61,13 @@ class NormalCircuit {
   [[nodiscard]] circom::Witness witness_of(std::span<const Fr> values) const;
 
  private:
-  enum Role : std::uint8_t { kInput = 1, kOutput = 2, kPublic = 4, kHasBitRow = 8 };
+  enum Role : std::uint8_t {
+    kInput = 1,
+    kOutput = 2,
+    kPublic = 4,
+    kHasBitRow = 8,
+    kTwoInputs = 16
+  };
   using Sides = std::array<Combination, 3>;
 
   void merge_wires(const circom::ConstraintSystem& original);

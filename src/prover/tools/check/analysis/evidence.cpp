@@ -55,6 +55,16 @@ bool WitnessCollector::has_open_outputs() const {
   return std::ranges::any_of(caused_, [](std::uint32_t count) { return count > 0; });
 }
 
+bool WitnessCollector::is_flag(const Doubt& doubt) const {
+  return doubt.kind != Doubt::Kind::digits && circuit_.has_bit_row(doubt.wire);
+}
+
+bool WitnessCollector::has_open_flags() const {
+  return std::ranges::any_of(uniqueness_.doubts, [&](const Doubt& doubt) {
+    return is_flag(doubt) && !loose_.contains(places_[index_of(doubt)]);
+  });
+}
+
 bool WitnessCollector::is_wanted(const Doubt& doubt) const {
   const std::size_t index = index_of(doubt);
   const bool has_room = pairs_.size() < kMaxPairs &&
@@ -72,7 +82,7 @@ bool WitnessCollector::record(std::span<const Fr> first, bool is_valid,
   const auto differs = [&](Wire wire) { return first[wire] != variant.values[wire]; };
   if (!variant.values.empty() && std::ranges::any_of(uniqueness_.stand_ins, differs))
     return !may_go_on();
-  if (doubt.kind == Doubt::Kind::free) {
+  if (doubt.kind == Doubt::Kind::free || (is_whole && is_flag(doubt))) {
     LooseWire& loose = loose_.try_emplace(place, doubt.wire, false).first->second;
     loose.has_second_witness = loose.has_second_witness || is_whole;
   }
@@ -130,7 +140,7 @@ void WitnessCollector::examine_doubts(const PlaceOf& place_of) {
   }
   allow_work(6);
   for (unsigned style = 0; style < kStyles && may_go_on(); ++style) {
-    if (has_witness() && !has_open_outputs()) break;
+    if (has_witness() && !has_open_outputs() && !has_open_flags()) break;
     auto first = search_.find({.style = style});
     if (!first || !checked(first->reveal())) continue;
     if (!has_witness()) allow_work(6);

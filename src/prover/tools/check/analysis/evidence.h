@@ -54,6 +54,9 @@ class WitnessCollector {
   [[nodiscard]] std::size_t index_of(const Doubt& doubt) const;
   [[nodiscard]] bool is_wanted(const Doubt& doubt) const;
   [[nodiscard]] bool has_open_outputs() const;
+  // A flag is a bit that may be free only for some inputs, as in one side of an OR.
+  [[nodiscard]] bool is_flag(const Doubt& doubt) const;
+  [[nodiscard]] bool has_open_flags() const;
   void choose_samples(const PlaceOf& place_of);
   void vary(std::span<const Fr> first, bool is_valid, const Doubt* only = nullptr);
   bool record(std::span<const Fr> first, bool is_valid, const Search::Variant& variant);

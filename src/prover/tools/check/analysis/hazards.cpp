@@ -27,12 +27,18 @@ class HazardFinder {
         has_hazard_(circuit.wire_count()) {}
 
   // The more specific patterns come first, because a wire keeps its first hazard.
-  std::vector<Hazard> run() && {
+  std::vector<Hazard> run(WorkMeter& effort) && {
     for (const Wire wire : circuit_.inputs()) check_use(wire);
-    for (const Wire wire : circuit_.inputs()) check_switch(wire);
+    for (const Wire wire : circuit_.inputs()) {
+      effort.spend(circuit_.rows_of(wire).size());
+      if (!effort.is_over()) check_switch(wire);
+    }
     for (const auto check : {&HazardFinder::check_selector, &HazardFinder::check_comparison,
                              &HazardFinder::check_packing, &HazardFinder::check_balance}) {
-      for (Row row = 0; row < circuit_.row_count(); ++row) (this->*check)(row);
+      for (Row row = 0; row < circuit_.row_count() && !effort.is_over(); ++row) {
+        effort.spend(circuit_.wires_of(row).size());
+        (this->*check)(row);
+      }
     }
     for (const Doubt& doubt : uniqueness_.doubts) check_alias(doubt);
     for (Wire wire = 0; wire < circuit_.wire_count(); ++wire) {
@@ -56,8 +62,10 @@ class HazardFinder {
 
   // Replaces a wire by the sum from which it is derived, if there is one.
   [[nodiscard]] Combination expanded(Terms terms, Wire wire) const {
+    constexpr std::size_t kMaxWires = 32;
     const Row row = uniqueness_.reasons[wire];
-    if (row == kNone || !flow_.only_derives(row) || !circuit_.row(row).is_linear())
+    if (row == kNone || !flow_.only_derives(row) || !circuit_.row(row).is_linear() ||
+        circuit_.wires_of(row).size() > kMaxWires)
       return {terms.begin(), terms.end()};
     const Terms sum = circuit_.row(row).c;
     return plus(terms, -coefficient_of(wire, terms) * inverse_of(coefficient_of(wire, sum)), sum);
@@ -93,7 +101,7 @@ class HazardFinder {
 
   // A public input is bound to the proof, so its square is the usual way to say that this is all.
   void check_use(Wire input) {
-    if (flow_.reaches_check(input) || flow_.reaches_output(input) ||
+    if (flow_.reaches_check(input) || flow_.reaches_output(input) || circuit_.joins_inputs(input) ||
         circuit_.range(input).is_point())
       return;
     if (!circuit_.is_public(input) || circuit_.rows_of(input).empty()) add(unused_input, input);
@@ -306,8 +314,9 @@ class HazardFinder {
 
 }  // namespace
 
-std::vector<Hazard> find_hazards(const NormalCircuit& circuit, const Uniqueness& uniqueness) {
-  return HazardFinder(circuit, uniqueness).run();
+std::vector<Hazard> find_hazards(const NormalCircuit& circuit, const Uniqueness& uniqueness,
+                                 WorkMeter& effort) {
+  return HazardFinder(circuit, uniqueness).run(effort);
 }
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

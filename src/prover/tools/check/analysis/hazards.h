@@ -23,6 +23,7 @@ struct Hazard {
 };
 
 // A wire has at most one hazard.
-std::vector<Hazard> find_hazards(const NormalCircuit& circuit, const Uniqueness& uniqueness);
+std::vector<Hazard> find_hazards(const NormalCircuit& circuit, const Uniqueness& uniqueness,
+                                 WorkMeter& effort);
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -74,7 +74,7 @@ bool Search::choose(std::span<const Wire> wires, const Wish& wish) {
     failure_depth_ = solver_.conflict_depth();
     const auto fits = [&](const Fr& value) { return try_value(wire, value); };
     if (std::ranges::any_of(other_values(wire, preferred), fits)) continue;
-    if (!wish.is_tolerant || effort_.is_over()) return false;
+    if (!wish.is_tolerant || solver_.is_exhausted()) return false;
     solver_.set_tolerant(true);
     try_value(wire, preferred);
   }
@@ -106,7 +106,7 @@ void Search::vary(std::span<const Fr> first, IsWanted is_wanted, OnVariant on_va
   solver_.restart();
   std::span<const Wire> rest = uniqueness_.order;
   for (const Doubt& doubt : uniqueness_.doubts) {
-    if (effort_.is_over()) return;
+    if (solver_.is_exhausted()) return;
     if (doubt.kind == Doubt::Kind::stand_in || !is_wanted(doubt)) continue;
     const auto place = static_cast<std::size_t>(std::ranges::find(rest, doubt.wire) - rest.begin());
     follow(rest.first(place));
@@ -129,7 +129,8 @@ void Search::vary_one(const Doubt& doubt, std::span<const Wire> later, std::span
         solver_.is_set(doubt.wire) && solver_.values()[doubt.wire] != first[doubt.wire];
     if (has_changed && has_begun && choose(later, {.like = first})) {
       is_enough = on_variant({doubt, solver_.values()});
-    } else if (has_changed && failure_depth_ >= kMinDepthOfLongCalculation && !effort_.is_over()) {
+    } else if (has_changed && failure_depth_ >= kMinDepthOfLongCalculation &&
+               !solver_.is_exhausted()) {
       is_enough = on_variant({doubt, {}});
     }
     solver_.undo(before);

@@ -72,11 +72,16 @@ PartialWitness::PartialWitness(const NormalCircuit& circuit, std::span<const Wir
   }
   propagate();
   constant_count_ = checkpoint();
+  constexpr std::uint64_t kWorkPerTerm = 64, kTermsOfSmallCircuit = 30'000;
+  work_of_attempt_ = kWorkPerTerm * kTermsOfSmallCircuit;
+  for (Row row = 0; row < circuit.row_count(); ++row)
+    work_of_attempt_ += kWorkPerTerm * circuit.wires_of(row).size();
   restart();
 }
 
 void PartialWitness::restart() {
   undo(constant_count_);
+  work_limit_ = effort_.spent() + work_of_attempt_;
   goal_row_ = kNone;
   is_tolerant_ = false;
 }
@@ -187,7 +192,7 @@ bool PartialWitness::look_at(Agenda::Entry entry) {
 
 bool PartialWitness::propagate() {
   while (const auto entry = agenda_.next()) {
-    if (effort_.is_over()) return false;
+    if (is_exhausted()) return false;
     if (look_at(*entry) || is_tolerant_) continue;
     conflict_depth_ = depth_in(entry->row);
     return false;

@@ -19,8 +19,11 @@ class PartialWitness {
 
   // Returns false if the value is impossible. A value is `marked` if its effects should be measured.
   bool set(Wire wire, const Fr& value, bool is_marked = false);
-  // Returns false if a constraint is violated or the time is over. undo() must follow then.
+  // Returns false if a constraint is violated, or the time or the attempt's work is used up. undo() must follow then.
   bool propagate();
+  [[nodiscard]] bool is_exhausted() const {
+    return effort_.is_over() || effort_.spent() > work_limit_;
+  }
   // Returns the number of products between a marked value and the last violated constraint.
   [[nodiscard]] unsigned conflict_depth() const { return conflict_depth_; }
 
@@ -60,6 +63,8 @@ class PartialWitness {
   base::SecretVector<Fr> values_;
   std::vector<std::uint8_t> depths_;  // 0 for a wire that depends on no marked value.
   std::size_t constant_count_ = 0;
+  std::uint64_t work_of_attempt_ = 0,
+                work_limit_ = UINT64_MAX;  // An attempt begins with restart().
   Row goal_row_ = kNone;
   Combination goal_;
   bool is_tolerant_ = true;

@@ -144,7 +144,7 @@ TEST(Exhaustive, EachVerdictAgreesWithAllWitnesses) {
     for (const WitnessPair& pair : collector.take_pairs()) {
       for (const std::size_t output : pair.outputs) has_pair[output + 1] = true;
     }
-    for (const Hazard& hazard : find_hazards(circuit, uniqueness))
+    for (const Hazard& hazard : find_hazards(circuit, uniqueness, effort))
       EXPECT_LT(hazard.wire, circuit.wire_count());
     for (Wire output = 1; output <= system.public_output_count; ++output) {
       const bool is_proved = uniqueness.is_proved(circuit.term_of(output).wire);
