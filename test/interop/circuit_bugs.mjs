@@ -58,9 +58,24 @@ export const bugs = {
       signal isLess <== LessThan(32)([r, b]); isLess === 1; // repaired`,
     finds: ["not_unique:main.r"],
   },
+  running_total: {
+    body: `signal input number;
+      signal output digits[2];
+      signal terms[2], totals[3], isDigit[2];
+      totals[0] <== 0;
+      for (var i = 0; i < 2; i++) {
+        digits[i] <-- number \\ 5 ** i % 5;
+        _ <== Num2Bits(3)(digits[i]);
+        isDigit[i] <== LessThan(3)([digits[i], 5]); isDigit[i] === 1; // repaired
+        terms[i] <== digits[i] * 5 ** i;
+        totals[i + 1] <== totals[i] + terms[i];
+      }
+      totals[2] === number;`,
+    finds: ["not_unique:main.digits", "only_asserted:main.number"],
+  },
   square_root: {
     body: `signal input square;
-      signal output root <-- square == 9 ? 3 : 0;
+      signal output root <-- sqrt(square);
       root * root === square;
       _ <== Num2Bits(100)(root); // repaired`,
     finds: ["not_unique:main.root"],
@@ -122,6 +137,28 @@ export const bugs = {
       signal output left <== balance - amount;`,
     finds: ["unbounded_term:main.left"],
   },
+  assertion: {
+    body: `signal input x;
+      assert(x < 2 ** 32);
+      _ <== Num2Bits(32)(x); // repaired
+      signal output square <== x * x;`,
+    finds: ["only_asserted:main.x"],
+  },
+  much_used_test: {
+    body: `signal input x, values[60];
+      signal isZero <-- x == 0; // faulty
+      signal isZero <== IsZero()(x); // repaired
+      signal output kept[60];
+      for (var i = 0; i < 60; i++) kept[i] <== isZero * values[i] + x;`,
+    finds: ["not_unique:main.isZero"],
+  },
+  fixed_point: {
+    body: `signal input whole, fraction, product;
+      _ <== Num2Bits(32)(whole); _ <== Num2Bits(32)(fraction); // repaired
+      whole * 10 ** 18 + fraction === product;`,
+    public: "product",
+    finds: ["overlapping_values:main.whole", "overlapping_values:main.fraction"],
+  },
   flag: {
     body: `signal input role, secret, square;
       signal isAdmin <-- role == 7; isAdmin * (isAdmin - 1) === 0; // faulty
@@ -169,7 +206,9 @@ export function sourceOf({ body, public: signals, templates = "" }, version) {
   const other = version === "faulty" ? "// repaired" : "// faulty";
   return [
     "pragma circom 2.1.0;",
-    ...["bitify", "comparators", ...(body.includes("Poseidon") ? ["poseidon"] : [])].map((name) => `include "${name}.circom";`),
+    ...["bitify", "comparators", ...(body.includes("Poseidon") ? ["poseidon"] : []), ...(body.includes("sqrt") ? ["pointbits"] : [])].map(
+      (name) => `include "${name}.circom";`,
+    ),
     templates,
     "template Main() {",
     ...body.split("\n").filter((line) => !line.trimEnd().endsWith(other)),

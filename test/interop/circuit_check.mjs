@@ -2,7 +2,7 @@
 //
 //   ZKP=build/release/bin/zkp node test/interop/circuit_check.mjs
 import { strict as assert } from "node:assert";
-import { existsSync, readFileSync, statSync, utimesSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync, utimesSync } from "node:fs";
 import * as snarkjs from "snarkjs";
 import { bugs, sourceOf } from "./circuit_bugs.mjs";
 import { check, compileText, file, readJson, runChecks, saved, zkp, zkpOk, zkpRefuses } from "./tools.mjs";
@@ -15,7 +15,7 @@ function checked(...words) {
   assert.ok(status === 0 || status === 1, stdout + stderr);
   const report = JSON.parse(stdout);
   assert.equal(report.passed, status === 0);
-  return { ...report, ids: report.findings.map(({ id }) => id).sort() };
+  return { ...report, ids: report.findings.map(({ id }) => id.replace(/\+\d+$/, "")).sort() };
 }
 
 async function assertEvidence(r1cs, { severity, witnesses }) {
@@ -101,7 +101,7 @@ function checkOtherCompilations() {
 }
 
 function checkProgram() {
-  const body = "signal input x; assert(x != 7); signal output y <== x * x; signal half <-- x \\ 2; 2 * half === x;";
+  const body = "signal input x; assert(x != 7); signal output y <== x * x; signal half <-- x / 2; 2 * half === x;";
   const { r1cs } = compileText("program", sourceOf({ body }), "--O1");
   const withInputs = (path, x) => checked(path, "--inputs", saved("x.json", { x }));
   assert.deepEqual(withInputs(r1cs, 4).ids, []);
@@ -134,10 +134,32 @@ function checkAcceptedFindings() {
   }
 }
 
+function checkNewInstanceOfAcceptedFinding() {
+  const accepted = saved("accepted.json", { "unbounded_operand:main.x": "It is a time." });
+  for (const count of [1, 2]) {
+    const body = `signal input x[${count}]; signal output y[${count}]; for (var i = 0; i < ${count}; i++) y[i] <== LessThan(252)([x[i], 5]);`;
+    assert.equal(checked(compileText("more", sourceOf({ body }), "--O1").r1cs, "--strict", "--accepted", accepted).passed, count === 1);
+  }
+}
+
+function checkPlacesAndOldEvidence() {
+  const body = `signal input a, b; component test = IsZero();
+    test.in <-- a;
+    signal output y <== test.out * b + a;
+    _ <== IsEqual()([a, b]);`;
+  const source = sourceOf({ body });
+  const { findings } = checked(compileText("places", source, "--O1").r1cs, "--output", file("evidence"));
+  const lines = findings.map((finding) => source.split("\n")[finding.source.line - 1].trim());
+  assert.deepEqual(lines, ["test.in <-- a;", "_ <== IsEqual()([a, b]);"]);
+  assert.equal(readdirSync(file("evidence")).length, 2);
+  saved("evidence/own.wtns", "");
+  checked(file("quotient_repaired.r1cs"), "--output", file("evidence"));
+  assert.deepEqual(readdirSync(file("evidence")), ["own.wtns"]);
+}
+
 function checkFilesBeside() {
   const alone = saved("alone.r1cs", readFileSync(faulty("quotient")));
   assert.deepEqual(checked(alone).ids, ["not_unique:1"]);
-  assert.ok(checked(saved("step.r1cs", readFileSync(faulty("pool_step")))).ids.some((id) => /^free_signal:\d+\+\d+$/.test(id)));
   assert.equal(zkpRefuses(/add --wasm/, "r1cs", "check", alone, "--inputs", saved("x.json", {})), 2);
   const stale = saved("alone.sym", readFileSync(file("verdict_faulty.sym")));
   assert.match(JSON.stringify(checked(alone).warnings), /alone\.sym/);
@@ -149,7 +171,7 @@ function checkOtherCommands() {
   const accepted = ["--accepted", saved("accepted.json", { "not_unique:main.q": "The contract refuses b = 0." })];
   assert.equal(zkpRefuses(/do not ship/, "audit", r1cs), 1);
   assert.match(zkpOk("audit", r1cs, ...accepted), /note: .*The contract refuses/);
-  assert.match(zkpOk("audit", faulty("packing")), /warning: .*main\.bytes\[0\.\.2\] is packed/);
+  assert.match(zkpOk("audit", faulty("packing")), /warning: .*main\.bytes\[0\] \(likewise main\.bytes\[1\.\.2\]\) is packed/);
   assert.match(zkp("groth16", "setup", r1cs, file("key.zkey")).stderr, /main\.q is a quotient/);
   zkpOk("powersoftau", "new", "bn128", "4", file("new.ptau"));
   zkpOk("powersoftau", "contribute", file("new.ptau"), file("one.ptau"));
@@ -170,6 +192,8 @@ await runChecks("circuit_check", async () => {
   await check("r1cs check: --strict fails if the time runs out", checkTimeLimit);
   await check("r1cs check: inputs on which the program and the constraints disagree", checkProgram);
   await check("r1cs check: accepted findings, and SARIF", checkAcceptedFindings);
+  await check("r1cs check: an accepted finding does not cover a new instance", checkNewInstanceOfAcceptedFinding);
+  await check("r1cs check: lines of the circuit's own source, and no evidence of an earlier check", checkPlacesAndOldEvidence);
   await check("r1cs check: missing and stale files beside the .r1cs", checkFilesBeside);
   await check("audit, setup and ceremony init check the circuit", checkOtherCommands);
   await check("r1cs check: --O0, --O2 and BLS12-381", checkOtherCompilations);

@@ -149,7 +149,7 @@ int run_command(int argc, char** argv, const std::function<void(CLI::App&, Chose
     // What a command prints, such as a hash or an invitation, may be stored nowhere else.
     if (std::fflush(stdout) == 0 && std::ferror(stdout) == 0) return 0;
     fmt::print(stderr, "zkp: the command has done its work, but cannot write to standard output\n");
-    return EXIT_FAILURE;
+    return chosen.status_of ? chosen.status_of({base::ErrorCode::unavailable, ""}) : EXIT_FAILURE;
   }
   const std::string group = app.get_subcommands().at(0)->get_name();
   if (const auto left = leave_to_snarkjs(group, status.error())) return *left;

@@ -52,13 +52,28 @@ void declare_circuit_check(CLI::App& command, CircuitCheckArguments& arguments) 
   declare_sources(command, arguments.sources);
 }
 
+constexpr std::string_view kEvidencePrefix = "finding-";
+
+// Does nothing in WebAssembly, where folders cannot be listed.
+void remove_earlier_evidence([[maybe_unused]] const std::string& folder) {
+#if !defined(__wasm__)
+  std::error_code error, ignored;
+  for (std::filesystem::directory_iterator file(folder, error), end; !error && file != end;
+       file.increment(error)) {
+    if (file->path().filename().string().starts_with(kEvidencePrefix) &&
+        file->path().extension() == ".wtns")
+      std::filesystem::remove(file->path(), ignored);
+  }
+#endif
+}
+
 // The witnesses of a pair are NAME-a.wtns and NAME-b.wtns.
 base::Status save_witnesses(const CircuitCheckArguments& arguments, std::size_t number,
                             ShownFinding& shown, const tools::WitnessTools& tools,
                             const cli::Environment& environment) {
   const auto& witnesses = shown.finding.witnesses;
   for (std::size_t first = 0; first < witnesses.size(); first += 2) {
-    const std::string name = fmt::format("{}-{}{}", number, shown.finding.kind,
+    const std::string name = fmt::format("{}{}-{}{}", kEvidencePrefix, number, shown.finding.kind,
                                          first == 0 ? "" : fmt::format("-{}", first / 2 + 1));
     std::vector<cli::Output> outputs;
     for (const char* ending :
@@ -95,6 +110,7 @@ base::Result<std::string> check_and_show(CircuitCheckArguments arguments,
           check_circuit(files, r1cs.bytes(), watched_job(environment, progress)));
   progress.end();
 
+  if (!arguments.folder.empty()) remove_earlier_evidence(arguments.folder);
   ShownCheck shown{files.r1cs, report, {}};
   const auto sources = report.findings.empty()
                            ? std::vector<tools::explain::SourceFile>()
@@ -145,7 +161,8 @@ void add_circuit_check_command(CLI::App& r1cs, cli::Chosen& chosen) {
       [&chosen](const CircuitCheckArguments& arguments,
                 const cli::Environment& environment) -> base::Status {
         const auto failure = check_and_show(arguments, environment);
-        chosen.status_of = [status = failure.ok() ? 1 : 2](const base::Error&) { return status; };
+        chosen.status_of = [status = failure.ok() && !failure->empty() ? 1 : 2](
+                               const base::Error&) { return status; };
         if (!failure.ok()) return failure.error();
         if (failure->empty()) return {};
         return about_file(arguments.files.r1cs, {base::ErrorCode::failed_precondition, *failure});

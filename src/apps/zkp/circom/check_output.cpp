@@ -91,6 +91,14 @@ void print_check(const ShownCheck& check) {
     print_finding(finding);
     fmt::print("\n");
   }
+  if (!check.findings.empty() &&
+      std::ranges::none_of(check.findings,
+                           [](const ShownFinding& shown) { return shown.place.has_value(); })) {
+    fmt::print("{}\n\n",
+               check.findings[0].finding.instance.empty()
+                   ? "To see names in place of numbers, compile the circuit with --sym."
+                   : "To see lines of the source, name the circuit's main file with --circom.");
+  }
   print_verdicts(check.report);
   fmt::print("\nNot checked:\n");
   for (const std::string& line : check.report.not_checked)

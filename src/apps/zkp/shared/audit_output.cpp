@@ -69,7 +69,10 @@ base::Status give_verdict(const base::Result<audit::Report>& report, bool is_str
       fmt::print("\nNo error was found in what was checked. Warnings: {}.\n", warnings);
   }
   std::fflush(stdout);
-  if (has_passed) return {};
+  if (has_passed) {
+    chosen.status_of = [](const base::Error&) { return kExitCannotAudit; };
+    return {};
+  }
   return base::Error{base::ErrorCode::failed_precondition,
                      fmt::format("do not ship these files. Errors: {}. Warnings: {}{}", errors,
                                  warnings, errors == 0 ? ", which --strict does not allow" : "")};

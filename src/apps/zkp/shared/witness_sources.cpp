@@ -55,7 +55,8 @@ class SourceFinder {
     std::vector<std::string> known = outputs;
     if (!arguments.main_file.empty()) known.insert(known.begin(), arguments.main_file);
     for (const std::filesystem::path& folder : folders_around(known)) {
-      for (const char* below : {".", "circuits", "src", "circom"}) add_once(own_, folder / below);
+      for (const char* below : {".", "circuits", "src", "circom", "circuits/main", "test/circuits"})
+        add_once(own_, folder / below);
       for (const char* below : {"node_modules", "node_modules/circomlib/circuits"}) {
         add_once(libraries_, folder / below);
       }
@@ -88,6 +89,9 @@ class SourceFinder {
         for (const std::size_t end : {name.rfind('.'), name.find('.')}) {
           if (add(folder / (name.substr(0, end) + ".circom"))) return;
         }
+        // hardhat-zkit puts the outputs into a folder with the name of the source file.
+        const auto parent = std::filesystem::path(output).parent_path().filename();
+        if (parent.extension() == ".circom" && add(folder / parent)) return;
       }
     }
   }

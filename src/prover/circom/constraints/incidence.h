@@ -1,5 +1,7 @@
 #pragma once
 
+#include <algorithm>
+
 #include "prover/circom/constraints/constraint_system.h"
 
 namespace zkp::prover::circom::inline ZKP_CURVE {
@@ -18,6 +20,15 @@ class Incidence {
   [[nodiscard]] std::span<const std::uint32_t> rows_of(std::uint32_t wire) const {
     return std::span(rows_).subspan(wire_starts_[wire],
                                     wire_starts_[wire + 1] - wire_starts_[wire]);
+  }
+  // Returns the wire's rows around `row`, where circom puts the other constraints of its template.
+  [[nodiscard]] std::span<const std::uint32_t> rows_near(std::uint32_t wire,
+                                                         std::uint32_t row) const {
+    constexpr std::size_t kReach = 24;
+    const auto rows = rows_of(wire);
+    const auto place = static_cast<std::size_t>(std::ranges::lower_bound(rows, row) - rows.begin());
+    return rows.first(std::min(place + kReach, rows.size()))
+        .subspan(place - std::min(place, kReach));
   }
 
  private:

@@ -60,8 +60,8 @@ class RangeProver {
     for (std::uint32_t row = 0; row < unknown_counts_.size(); ++row) {
       const auto [a, b, c] = constraint(row);
       if (!c.empty()) continue;
-      find_test_for_zero(a, b);
-      find_test_for_zero(b, a);
+      find_test_for_zero(a, b, row);
+      find_test_for_zero(b, a, row);
       if (incidence_.wires_of(row).size() != 2) continue;
       std::size_t rows_left = kMaxCases;
       if (const auto roots = roots_of_product(a, b, rows_left))
@@ -120,12 +120,10 @@ class RangeProver {
 
   // Takes the factors of a constraint `tested` * x = 0. With another one of the form
   // `tested` * y = 1 - x, as in circomlib's IsZero, x is 1 unless it is 0.
-  void find_test_for_zero(Combination tested, Combination other) {
-    constexpr std::size_t kMaxRowsSearched = 16;
+  void find_test_for_zero(Combination tested, Combination other, std::uint32_t its_row) {
     if (other.size() != 1 || other[0].coefficient.is_zero()) return;
     const std::uint32_t x = other[0].wire;
-    const auto rows = incidence_.rows_of(x);
-    for (const std::uint32_t row : rows.first(std::min(rows.size(), kMaxRowsSearched))) {
+    for (const std::uint32_t row : incidence_.rows_near(x, its_row)) {
       const auto [a, b, c] = constraint(row);
       if (c.size() != 2 || !has_no_other_wire(x, c)) continue;
       const Fr constant = coefficient_of(0, c);

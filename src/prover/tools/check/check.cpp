@@ -127,9 +127,39 @@ class CircuitChecker {
     for (const auto& [place, loose] : evidence_.loose_wires()) {
       // After --O2, the search fails far from a wire even if the constraints determine it.
       if (refuted_places_.contains(place) || (is_optimised_ && !loose.has_second_witness)) continue;
+      const Kind& kind = removed_.may_be_anywhere() ? kinds::kFreeOrStandIn : kinds::kFreeSignal;
+      for (const Wire wire : evidence_.doubts_like(loose.wire))
+        findings_.add_in_template(kind, label(wire));
+    }
+  }
+
+  // Later doubts can be mere effects of the first. An open output gets a finding of its own.
+  void report_first_free_wire() {
+    const auto first = std::ranges::find(uniqueness_.doubts, Doubt::Kind::free, &Doubt::kind);
+    if (first == uniqueness_.doubts.end() || is_optimised_) return;
+    // A hint with a range check, such as a limb of a large quotient, is more often beyond the rules than faulty.
+    if (circuit_.range(first->wire).is_known()) return;
+    const std::uint32_t place = names_.place_of(label(first->wire));
+    const auto is_proved = [&](Wire output) { return uniqueness_.is_proved(output); };
+    if (std::ranges::all_of(circuit_.outputs(), is_proved) &&
+        !evidence_.loose_wires().contains(place) && !effort_.is_over())
       findings_.add_in_template(
-          removed_.may_be_anywhere() ? kinds::kFreeOrStandIn : kinds::kFreeSignal,
-          label(loose.wire));
+          removed_.may_be_anywhere() ? kinds::kFreeOrStandIn : kinds::kUnprovedSignal,
+          label(first->wire));
+  }
+
+  // Gives the program some inputs that the search has chosen, to find rules that only assert() has.
+  void try_program_on_other_inputs(base::FunctionRef<bool(const circom::Witness&)> refuses) {
+    if (!removed_.labels().empty()) return;
+    const std::size_t count = std::size_t{system_.public_input_count} + system_.private_input_count;
+    for (const unsigned style : {Search::kSmallNumbers, Search::kLargeNumbers}) {
+      auto witness = evidence_.find_witness_in_style(style);
+      if (!witness) continue;
+      const auto inputs = witness->reveal().subspan(system_.public_output_count + 1, count);
+      if (!refuses(circom::Witness::copy_of(inputs))) continue;
+      findings_.add_at_use(kinds::kOnlyAsserted, system_.public_output_count + 1)
+          .witnesses.push_back(*std::move(witness));
+      return;
     }
   }
 
@@ -319,8 +349,14 @@ base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job
   for (ProgramRun& run : runs) ZKP_CHECK(checker.compare_with_program(run));
   runs.clear();
   checker.search_second_witnesses(files.options.is_quick);
+  checker.report_first_free_wire();
   ZKP_CHECK(begin_step(0.8, "warnings"));
   checker.find_warnings(files.options.is_quick);
+  if (files.program != nullptr && !files.is_program_older) {
+    checker.try_program_on_other_inputs([&](const circom::Witness& values) {
+      return program_refuses(*files.program, system, symbols, values, effort, job);
+    });
+  }
   ZKP_CHECK(begin_step(1, "warnings"));
   return std::move(checker).finish(files);
 }

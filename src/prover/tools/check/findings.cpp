@@ -20,12 +20,12 @@ void FindingList::add_for_inputs(const Kind& kind, const std::string& file, std:
   group.witnesses.push_back(std::move(witness));
 }
 
-// Without names, one finding has all signals of its kind, so a further one must change the id.
+// A further signal changes the id, so that an accepted finding cannot hide a new one.
 std::string FindingList::subject_of_id(const Group& group) const {
   if (!group.file.empty()) return std::filesystem::path(group.file).filename().string();
   const std::string path = names_.path_of(*group.signals.begin());
   const std::size_t others = group.signals.size() - 1;
-  return names_.are_known() || others == 0 ? path : fmt::format("{}+{}", path, others);
+  return others == 0 ? path : fmt::format("{}+{}", path, others);
 }
 
 FindingList::Group& FindingList::add_in_template(const Kind& kind, std::uint64_t label) {
@@ -47,7 +47,8 @@ void FindingList::finish(const Accepted& accepted, CircuitReport& report) && {
   for (Group* group : sorted) {
     const std::vector signals(group->signals.begin(), group->signals.end());
     const std::vector outputs(group->outputs.begin(), group->outputs.end());
-    const std::string subject = names_.list(signals), details = group->file + names_.list(outputs);
+    const std::string subject = names_.subject(signals),
+                      details = group->file + names_.list(outputs);
     std::string id = fmt::format("{}:{}", group->kind->name, subject_of_id(*group));
     if (const int number = ++uses[id]; number > 1) ++uses[id += fmt::format(":{}", number)];
     const auto reason = accepted.find(id);

@@ -41,6 +41,26 @@ base::SecretVector<math::Uint256> values_by_label(const engine::WitnessProgram& 
   return values;
 }
 
+// `values` has one for each input, in the order of the labels.
+base::Result<circom::Witness> run_on_values(const engine::WitnessProgram& program,
+                                            const circom::ConstraintSystem& system,
+                                            std::span<const circom::Symbol> symbols,
+                                            std::span<const math::Uint256> values,
+                                            WorkMeter& effort, const Job& job) {
+  const std::size_t first = std::size_t{system.public_output_count} + 1;
+  if (first + values.size() > symbols.size())
+    return base::Error{base::ErrorCode::not_found, "the inputs have no names"};
+  std::map<std::string_view, std::vector<math::Uint256>> by_name;
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const std::string_view name = symbols[first + i].name;
+    by_name[circom::witness::outer_name(name.substr(name.find('.') + 1))].push_back(values[i]);
+  }
+  circom::Inputs inputs;
+  for (auto& [name, list] : by_name)
+    inputs.push_back({std::string(name), circom::Witness(std::move(list))});
+  return program.calculate(inputs, {.limits = {.time = effort.time_left()}, .stop = job.stop});
+}
+
 }  // namespace
 
 base::Result<std::vector<ProgramRun>> run_program(const CheckedCircuit& files,
@@ -80,26 +100,24 @@ std::optional<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& pro
                                                std::span<const circom::Symbol> symbols,
                                                unsigned seed, WorkMeter& effort, const Job& job) {
   base::SeededRandom random(seed);
-  const std::size_t first = std::size_t{system.public_output_count} + 1;
-  const std::size_t count = std::size_t{system.public_input_count} + system.private_input_count;
-  if (first + count > symbols.size()) return std::nullopt;
-  std::map<std::string_view, std::vector<math::Uint256>> by_name;
-  std::vector<math::Uint256> values;
-  for (const circom::Symbol& symbol : symbols.subspan(first, count)) {
+  std::vector<math::Uint256> values(std::size_t{system.public_input_count} +
+                                    system.private_input_count);
+  for (math::Uint256& value : values) {
     // Many circuits take only bits, or small numbers, for some of their inputs.
     const std::array<std::uint64_t, 4> ends{100, 2, UINT64_MAX,
                                             random.next_u64() % 2 == 0 ? 2U : 100U};
-    values.push_back({random.next_u64() % ends[seed % ends.size()]});
-    by_name[circom::witness::outer_name(symbol.name.substr(symbol.name.find('.') + 1))].push_back(
-        values.back());
+    value = {random.next_u64() % ends[seed % ends.size()]};
   }
-  circom::Inputs inputs;
-  for (auto& [name, list] : by_name)
-    inputs.push_back({std::string(name), circom::Witness(std::move(list))});
-  auto witness =
-      program.calculate(inputs, {.limits = {.time = effort.time_left()}, .stop = job.stop});
+  auto witness = run_on_values(program, system, symbols, values, effort, job);
   if (!witness.ok()) return std::nullopt;
   return ProgramRun{"", *std::move(witness), circom::Witness(std::move(values))};
+}
+
+bool program_refuses(const engine::WitnessProgram& program, const circom::ConstraintSystem& system,
+                     std::span<const circom::Symbol> symbols, const circom::Witness& values,
+                     WorkMeter& effort, const Job& job) {
+  const auto witness = run_on_values(program, system, symbols, values.reveal(), effort, job);
+  return !witness.ok() && witness.error().code == base::ErrorCode::failed_precondition;
 }
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -27,4 +27,10 @@ std::optional<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& pro
                                                std::span<const circom::Symbol> symbols,
                                                unsigned seed, WorkMeter& effort, const Job& job);
 
+// Returns whether an assertion fails for the inputs with these values, in the order of their labels.
+// REQUIRES: the symbols and the program fit the system.
+bool program_refuses(const engine::WitnessProgram& program, const circom::ConstraintSystem& system,
+                     std::span<const circom::Symbol> symbols, const circom::Witness& values,
+                     WorkMeter& effort, const Job& job);
+
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

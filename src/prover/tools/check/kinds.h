@@ -53,10 +53,18 @@ inline constexpr Kind kMissingConstraint{
     "assert() adds no constraint. Write the rule with === or a comparator. `zkp wtns debug` shows "
     "where the program stops."};
 
+inline constexpr Kind kOnlyAsserted{"only_asserted", warning,
+                                    "The constraints accept inputs that the witness program "
+                                    "refuses. A prover with another program gets a proof for them.",
+                                    kMissingConstraint.advice};
 inline constexpr Kind kFreeSignal{"free_signal", warning,
                                   "No constraint determines {0}. A prover can choose it, and so "
                                   "bypass what it should be computed from.",
                                   kConstrainIt};
+inline constexpr Kind kUnprovedSignal{"free_signal", warning,
+                                      "The check has found no constraint that determines {0}. If "
+                                      "there is none, a prover can choose it.",
+                                      kConstrainIt};
 inline constexpr Kind kFreeOrStandIn{
     "free_signal", warning,
     "No constraint determines {0}. Unless circom has put it in the place of a private input, a "
@@ -95,10 +103,11 @@ inline constexpr Kind kAliasedBits{"aliased_bits", warning,
                                    "{0} is a bit of a number that can exceed the field's prime r. "
                                    "A prover can give the bits of x + r for x.",
                                    kCheckAlias};
-inline constexpr Kind kUnusedVerdict{"unused_verdict", warning,
-                                     "{0} is the result of a comparison, and nothing uses it. A "
-                                     "prover need not pass that comparison.",
-                                     "Constrain the result, for example with === 1."};
+inline constexpr Kind kUnusedVerdict{
+    "unused_verdict", warning,
+    "{0} is the result of a comparison, and nothing uses it. A "
+    "prover need not pass that comparison.",
+    "If the comparison matters, constrain its result, for example with === 1."};
 inline constexpr Kind kOptionalCheck{"optional_check", warning,
                                      "The private input {0} multiplies a check. A prover can make "
                                      "that factor 0, which switches the check off.",
@@ -115,7 +124,8 @@ inline constexpr Kind kUndecidedOther{
     "Check by hand that the constraints allow this signal only one value."};
 inline constexpr Kind kUndecidedWithoutInputs{
     "undecided", undecided, kUndecidedMessage,
-    "Give valid inputs with --inputs, from which the search for a second witness can start."};
+    "Give valid inputs to `zkp r1cs check --inputs`, from which the search for a second witness "
+    "can start."};
 inline constexpr Kind kUndecidedOptimised{
     "undecided", undecided, kUndecidedMessage,
     "Compile the circuit with --O1 for this check, because --O2 mixes its constraints."};

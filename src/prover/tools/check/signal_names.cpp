@@ -74,8 +74,14 @@ std::size_t SignalNames::count_with_use_of(std::uint64_t label) const {
   return count;
 }
 
+std::string SignalNames::subject(std::span<const std::uint64_t> labels) const {
+  const std::string first = name_of(labels[0]);
+  return labels.size() == 1 ? first
+                            : fmt::format("{} (likewise {})", first, list(labels.subspan(1)));
+}
+
 std::string SignalNames::list(std::span<const std::uint64_t> labels) const {
-  constexpr std::size_t kMaxListed = 3;
+  constexpr std::size_t kMaxListed = 2;
   std::vector<std::string> names;
   for (const std::uint64_t label : labels) names.push_back(name_of(label));
   const std::vector<std::string_view> views(names.begin(), names.end());

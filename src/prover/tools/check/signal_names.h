@@ -23,6 +23,8 @@ class SignalNames {
   [[nodiscard]] std::string use_of(std::uint64_t label) const;
   // Counts the signals that have the same use.
   [[nodiscard]] std::size_t count_with_use_of(std::uint64_t label) const;
+  // Names the first signal, and lists the others in parentheses. REQUIRES: there is one.
+  [[nodiscard]] std::string subject(std::span<const std::uint64_t> labels) const;
   // Lists the first few signals, with arrays as ranges.
   [[nodiscard]] std::string list(std::span<const std::uint64_t> labels) const;
 

@@ -37,6 +37,9 @@ class NormalCircuit {
     constexpr std::size_t kMaxRows = 48;
     return rows_of(wire).first(std::min(rows_of(wire).size(), kMaxRows));
   }
+  [[nodiscard]] std::span<const Row> rows_near(Wire wire, Row row) const {
+    return incidence_.rows_near(wire, row);
+  }
 
   [[nodiscard]] const FieldInterval& range(Wire wire) const { return ranges_[wire]; }
   [[nodiscard]] FieldInterval range_of(Terms terms) const;

@@ -1,5 +1,7 @@
 #include "prover/tools/check/analysis/evidence.h"
 
+#include <set>
+
 namespace zkp::prover::tools::check::inline ZKP_CURVE {
 namespace {
 
@@ -111,11 +113,19 @@ bool WitnessCollector::record(std::span<const Fr> first, bool is_valid,
   return true;
 }
 
-void WitnessCollector::vary(std::span<const Fr> first, bool is_valid, const Doubt* only) {
+void WitnessCollector::vary(std::span<const Fr> first, bool is_valid, Search::IsWanted is_chosen) {
   search_.vary(
-      first,
-      [&](const Doubt& doubt) { return (only == nullptr || only == &doubt) && is_wanted(doubt); },
+      first, [&](const Doubt& doubt) { return is_chosen(doubt) && is_wanted(doubt); },
       [&](const Search::Variant& variant) { return record(first, is_valid, variant); });
+}
+
+// Thousands of quotients could use up the work, so the causes of open outputs and the free wires come first.
+void WitnessCollector::vary_all(std::span<const Fr> first) {
+  std::vector<int> rounds;
+  for (const Doubt& doubt : uniqueness_.doubts)
+    rounds.push_back(caused_[index_of(doubt)] > 0 ? 0 : doubt.kind == Doubt::Kind::free ? 1 : 2);
+  for (const int round : std::set(rounds.begin(), rounds.end()))
+    vary(first, true, [&](const Doubt& doubt) { return rounds[index_of(doubt)] == round; });
 }
 
 void WitnessCollector::force_divisors_to_zero() {
@@ -126,7 +136,7 @@ void WitnessCollector::force_divisors_to_zero() {
       if (!has_open_outputs()) return;
       const auto like = style < firsts_.size() ? firsts_[style].reveal() : std::span<const Fr>();
       const auto first = search_.find({.style = style, .like = like, .zero_divisor = &doubt});
-      if (first) vary(first->reveal(), true, &doubt);
+      if (first) vary(first->reveal(), true, [&](const Doubt& other) { return &other == &doubt; });
     }
   }
 }
@@ -136,7 +146,7 @@ void WitnessCollector::examine_doubts(const PlaceOf& place_of) {
   choose_samples(place_of);
   for (const Values& first : firsts_) {
     allow_work(6);
-    vary(first.reveal(), true);
+    vary_all(first.reveal());
   }
   allow_work(6);
   for (unsigned style = 0; style < kStyles && may_go_on(); ++style) {
@@ -144,14 +154,29 @@ void WitnessCollector::examine_doubts(const PlaceOf& place_of) {
     auto first = search_.find({.style = style});
     if (!first || !checked(first->reveal())) continue;
     if (!has_witness()) allow_work(6);
-    vary(first->reveal(), true);
+    vary_all(first->reveal());
     if (!has_witness()) firsts_.push_back(*std::move(first));
   }
   if (!has_witness()) {  // Values that violate a few constraints still show which wires are loose.
     const auto rough = search_.find({.is_tolerant = true});
     allow_work(6);
-    if (rough) vary(rough->reveal(), false);
+    if (rough) vary(rough->reveal(), false, [](const Doubt&) { return true; });
   }
+}
+
+std::vector<Wire> WitnessCollector::doubts_like(Wire loose) const {
+  const Doubt& sample = *std::ranges::find(uniqueness_.doubts, loose, &Doubt::wire);
+  std::vector<Wire> wires;
+  for (const Doubt& doubt : uniqueness_.doubts) {
+    if (doubt.kind == sample.kind && places_[index_of(doubt)] == places_[index_of(sample)])
+      wires.push_back(doubt.wire);
+  }
+  return wires;
+}
+
+std::optional<circom::Witness> WitnessCollector::find_witness_in_style(unsigned style) {
+  const auto values = search_.find({.style = style});
+  return values ? checked(values->reveal()) : std::nullopt;
 }
 
 std::optional<circom::Witness> WitnessCollector::find_witness_with(Terms fixed) {

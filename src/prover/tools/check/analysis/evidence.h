@@ -35,6 +35,7 @@ class WitnessCollector {
   void force_divisors_to_zero();
   // Returns a witness in which these wires have these values.
   std::optional<circom::Witness> find_witness_with(Terms fixed);
+  std::optional<circom::Witness> find_witness_in_style(unsigned style);
 
   // Each pair differs in an output in which no earlier one does, or is the first of its place.
   std::vector<WitnessPair> take_pairs() { return std::move(pairs_); }
@@ -45,6 +46,8 @@ class WitnessCollector {
         has_second_witness;  // Otherwise, only a constraint after a long calculation refused the value.
   };
   [[nodiscard]] const std::map<std::uint32_t, LooseWire>& loose_wires() const { return loose_; }
+  // Returns the wires of the doubts that have the same place and kind as that of a loose wire.
+  [[nodiscard]] std::vector<Wire> doubts_like(Wire loose) const;
 
  private:
   // Allows `times` the work of calculating a witness from now on, and a fixed amount for small circuits.
@@ -58,7 +61,8 @@ class WitnessCollector {
   [[nodiscard]] bool is_flag(const Doubt& doubt) const;
   [[nodiscard]] bool has_open_flags() const;
   void choose_samples(const PlaceOf& place_of);
-  void vary(std::span<const Fr> first, bool is_valid, const Doubt* only = nullptr);
+  void vary(std::span<const Fr> first, bool is_valid, Search::IsWanted is_chosen);
+  void vary_all(std::span<const Fr> first);
   bool record(std::span<const Fr> first, bool is_valid, const Search::Variant& variant);
 
   const circom::ConstraintSystem& system_;

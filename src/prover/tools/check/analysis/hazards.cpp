@@ -193,7 +193,7 @@ class HazardFinder {
     }
     const std::size_t bits = row.c.size() - value.size();
     value = with_constants_folded(std::move(value));
-    if (bits == 0 || bits + 1 >= Capped::cap().bit_count() || value.empty() ||
+    if (bits == 0 || bits >= Capped::cap().bit_count() || value.empty() ||
         value.size() > kMaxOperands + 1)
       return;
     if (Combination sum = fully_expanded(value); !sum.empty())
@@ -239,8 +239,10 @@ class HazardFinder {
           digits.back().first < digits.front().first * Capped{{4}})
         continue;
       const bool is_binary = exponent_of(digits.back().first).has_value();
-      if (!is_binary && digits.size() < 3)
-        continue;  // 100 x + y is more often a price than a number.
+      // 100 x + y is more often a price than a number, unlike 10^18 x + y.
+      constexpr std::size_t kMaxBitsOfPrice = 32;
+      if (!is_binary && digits.size() < 3 && digits.back().first.bit_count() <= kMaxBitsOfPrice)
+        continue;
       for (std::size_t i = 0; i < digits.size(); ++i) {
         const auto [weight, wire] = digits[i];
         if (!is_input(wire)) continue;

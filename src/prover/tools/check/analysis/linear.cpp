@@ -139,6 +139,28 @@ Combination LocalElimination::solve_around(Row first, const Linearize& linearize
   return solve_together(std::move(equations), effort_);
 }
 
+Combination LocalElimination::without_partial_sums(Row first, const Linearize& linearize) {
+  constexpr std::size_t kMaxLength = 600;
+  Combination sum = linearize(first);
+  std::set<Row> used{first};
+  std::vector<Wire> waiting;
+  for (const Term& term : without_constant(sum)) waiting.push_back(term.wire);
+  while (!waiting.empty() && used.size() < kMaxLength && sum.size() < kMaxLength) {
+    const Wire wire = waiting.back();
+    waiting.pop_back();
+    const auto rows = circuit_.rows_of(wire);
+    if (rows.size() != 2) continue;
+    const Row row = rows[used.contains(rows[0]) ? 1 : 0];
+    const Combination other = used.contains(row) ? Combination() : linearize(row);
+    if (!has_wire(other, wire)) continue;
+    used.insert(row);
+    effort_.spend(sum.size() + other.size());
+    sum = plus(sum, -coefficient_of(wire, sum) * inverse_of(coefficient_of(wire, other)), other);
+    for (const Term& term : without_constant(other)) waiting.push_back(term.wire);
+  }
+  return used.size() > 1 ? sum : Combination();
+}
+
 Combination solve_together(std::vector<Combination> equations, WorkMeter& effort) {
   // Each equation of `reduced` ends with a wire that has the coefficient 1, and is in no other.
   std::vector<Combination> reduced;

@@ -53,6 +53,9 @@ class LocalElimination {
       : circuit_(circuit), agenda_(agenda), effort_(effort), tried_at_(circuit.row_count()) {}
 
   Combination solve_around(Row first, const Linearize& linearize);
+  // Returns the row's equation without the partial sums and products that only lead up to it, as in
+  // a total that is added up one term at a time. The result is empty if the row has none of them.
+  Combination without_partial_sums(Row first, const Linearize& linearize);
 
  private:
   std::vector<Combination> gather(Row first, const Linearize& linearize);

@@ -61,7 +61,7 @@ bool Rules::determines_only_open_wire(Row index, Wire wire) const {
   if (!circuit_.range_of(*divisor).contains({})) return true;
   if (!has_wire(row.c, wire) && !circuit_.range_of(row.c).contains({})) return true;
   // If the divisor is 0, another row may take over, as in circomlib's IsZero.
-  return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row other_index) {
+  return std::ranges::any_of(circuit_.rows_near(wire, index), [&](Row other_index) {
     const auto other_divisor = divisor_with_settled_rest(other_index, wire);
     if (other_divisor && exclude_each_other(*divisor, *other_divisor)) return true;
     const auto [a, b, c] = circuit_.row(other_index);
@@ -165,6 +165,13 @@ void Rules::look_around(Row row) {
     for (const Term& solved : elimination_.solve_around(row, linearize)) {
       settle(solved.wire, row);
       eliminated_.push_back(solved.wire);
+    }
+    const std::uint32_t before = agenda_.version();
+    if (const Combination sum = elimination_.without_partial_sums(row, linearize); !sum.empty())
+      read_digits(row, sum);
+    if (agenda_.version() != before && agenda_.open_count(row) > 0) {
+      eliminated_.push_back(agenda_.open_wire(row));
+      return;
     }
   }
   if (agenda_.open_count(row) > 0) stuck_rows_.push_back(row);

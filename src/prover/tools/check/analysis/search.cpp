@@ -83,6 +83,8 @@ bool Search::choose(std::span<const Wire> wires, const Wish& wish) {
 
 std::optional<Values> Search::find(const Wish& wish) {
   solver_.restart();
+  if (!wish.fixed.empty())
+    solver_.limit_work();  // An unusual value can make each step read a long sum again.
   for (const auto& [wire, value] : wish.fixed) {
     if (!solver_.set(wire, value)) return std::nullopt;
   }

@@ -12,6 +12,7 @@ using Values = base::SecretVector<Fr>;  // One for each wire of a NormalCircuit.
 // The caller checks each result against the constraints.
 class Search {
  public:
+  static constexpr unsigned kSmallNumbers = 0, kLargeNumbers = 5;  // Two of the styles.
   struct Wish {
     unsigned style = 0;             // Each style chooses other inputs.
     std::span<const Fr> like = {};  // If given, its values are preferred to those of the style.

@@ -81,7 +81,7 @@ PartialWitness::PartialWitness(const NormalCircuit& circuit, std::span<const Wir
 
 void PartialWitness::restart() {
   undo(constant_count_);
-  work_limit_ = effort_.spent() + work_of_attempt_;
+  work_limit_ = UINT64_MAX;
   goal_row_ = kNone;
   is_tolerant_ = false;
 }
@@ -170,7 +170,6 @@ bool PartialWitness::solve_sum(Terms sum, Row row) {
   if (open.empty()) return value.is_zero();
   if (open.size() == 1)
     return assign(open[0].wire, value * inverse_of(open[0].coefficient), depth_in(row), kNone);
-  if (needs_neighbours_[row]) agenda_.add(row, Agenda::kWithNeighbours);
   const auto radix = Radix::of(circuit_, open);
   if (!radix) return true;
   effort_.spend(4 * open.size());
@@ -184,10 +183,16 @@ bool PartialWitness::look_at(Agenda::Entry entry) {
   effort_.spend(circuit_.wires_of(row).size());
   if (entry.tier == Agenda::kWithNeighbours) {
     const auto linear = [&](Row other) { return linearize(other); };
-    return assign_all(elimination_.solve_around(row, linear), row);
+    if (!assign_all(elimination_.solve_around(row, linear), row)) return false;
+    const Combination sum = elimination_.without_partial_sums(row, linear);
+    return sum.empty() || solve_sum(sum, row);
   }
   if (row == goal_row_ && !solve_sum(with_values(goal_), row)) return false;
-  return agenda_.open_count(row) <= 1 ? solve_for_one(row) : solve_sum(linearize(row), row);
+  if (agenda_.open_count(row) <= 1) return solve_for_one(row);
+  const Combination sum = linearize(row);
+  if (needs_neighbours_[row] && without_constant(sum).size() > 1)
+    agenda_.add(row, Agenda::kWithNeighbours);
+  return solve_sum(sum, row);
 }
 
 bool PartialWitness::propagate() {

@@ -29,8 +29,10 @@ class PartialWitness {
 
   [[nodiscard]] std::size_t checkpoint() const { return agenda_.order().size(); }
   void undo(std::size_t checkpoint) { agenda_.reopen_after(checkpoint); }
-  // Goes back to the constants, and ends the effects of the next two functions.
+  // Goes back to the constants, and ends the effects of the next three functions.
   void restart();
+  // Allows a multiple of the work that a witness usually takes.
+  void limit_work() { work_limit_ = effort_.spent() + work_of_attempt_; }
   // Adds the constraint sum = 0. REQUIRES: the row has all wires of the sum.
   void require_zero(Row row, Combination sum);
   // Makes the solver pass over violated constraints.
@@ -63,8 +65,7 @@ class PartialWitness {
   base::SecretVector<Fr> values_;
   std::vector<std::uint8_t> depths_;  // 0 for a wire that depends on no marked value.
   std::size_t constant_count_ = 0;
-  std::uint64_t work_of_attempt_ = 0,
-                work_limit_ = UINT64_MAX;  // An attempt begins with restart().
+  std::uint64_t work_of_attempt_ = 0, work_limit_ = UINT64_MAX;
   Row goal_row_ = kNone;
   Combination goal_;
   bool is_tolerant_ = true;

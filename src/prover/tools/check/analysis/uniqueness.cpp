@@ -2,6 +2,7 @@
 // a fault is reported and searched for, but never whether something counts as proved.
 #include "prover/tools/check/analysis/uniqueness.h"
 
+#include <climits>
 #include <ranges>
 
 #include "prover/tools/check/analysis/comparison.h"
@@ -38,23 +39,13 @@ class Assignments {
       if (targets_[row] != kNone) continue;
       if (const auto wires = candidates(row, true); !wires.empty()) claim(row, wires.back());
     }
+    for (Wire wire = 0; wire < circuit.wire_count(); ++wire)
+      is_sure_.push_back(is_assigned(wire) && has_sure_assignment(wire));
   }
 
   [[nodiscard]] bool is_assigned(Wire wire) const { return claims_[wire] > 0; }
   // A row with an unassigned factor more likely checks that factor than assigns its target.
-  [[nodiscard]] bool is_surely_assigned(Wire wire) const {
-    const auto is_hint = [&](const Term& term) {
-      return term.wire != 0 && !is_assigned(term.wire) && !circuit_.is_input(term.wire) &&
-             !circuit_.has_bit_row(term.wire);
-    };
-    return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row index) {
-      const RowTerms row = circuit_.row(index);
-      const auto is_only_hint = [&](Terms factor) {
-        return factor.size() == 1 && is_hint(factor[0]);
-      };
-      return targets_[index] == wire && !is_only_hint(row.a) && !is_only_hint(row.b);
-    });
-  }
+  [[nodiscard]] bool is_surely_assigned(Wire wire) const { return is_sure_[wire]; }
   // Returns whether the row is the only one that assigns its target. Other rows check something.
   [[nodiscard]] bool assigns(Row row) const {
     return targets_[row] != kNone && claims_[targets_[row]] == 1;
@@ -73,6 +64,19 @@ class Assignments {
     }
     return wires;
   }
+  [[nodiscard]] bool has_sure_assignment(Wire wire) const {
+    const auto is_hint = [&](const Term& term) {
+      return term.wire != 0 && !is_assigned(term.wire) && !circuit_.is_input(term.wire) &&
+             !circuit_.has_bit_row(term.wire);
+    };
+    return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row index) {
+      const RowTerms row = circuit_.row(index);
+      const auto is_only_hint = [&](Terms factor) {
+        return factor.size() == 1 && is_hint(factor[0]);
+      };
+      return targets_[index] == wire && !is_only_hint(row.a) && !is_only_hint(row.b);
+    });
+  }
   void claim(Row row, Wire wire) {
     targets_[row] = wire;
     claims_[wire] = claims_[wire] == 0 ? 1 : 2;
@@ -81,18 +85,18 @@ class Assignments {
   const NormalCircuit& circuit_;
   std::vector<Wire> targets_;
   std::vector<std::uint8_t> claims_;
+  std::vector<bool> is_sure_;
 };
 
 class Doubter {
  public:
   Doubter(const NormalCircuit& circuit, const Agenda& agenda, const Rules& rules)
       : circuit_(circuit), agenda_(agenda), rules_(rules), assignments_(circuit) {
-    std::vector<std::pair<int, Wire>> ranked;
     for (Wire wire = 0; wire < circuit.wire_count(); ++wire) {
-      if (!agenda.is_settled(wire) && !is_needless(wire)) ranked.emplace_back(rank_of(wire), wire);
+      if (!agenda.is_settled(wire) && !is_needless(wire))
+        suspects_.emplace_back(rank_of(wire), wire);
     }
-    std::ranges::sort(ranked, std::greater());
-    for (const auto& [rank, wire] : ranked) suspects_.push_back(wire);
+    std::ranges::sort(suspects_, std::greater());
   }
 
   [[nodiscard]] bool is_assigned(Wire wire) const { return assignments_.is_assigned(wire); }
@@ -102,24 +106,55 @@ class Doubter {
     while (seen_rows_ < rules_.stuck_rows().size()) {
       if (const auto doubt = doubt_in(rules_.stuck_rows()[seen_rows_++])) return doubt;
     }
-    while (!suspects_.empty() && agenda_.is_settled(suspects_.back())) suspects_.pop_back();
+    while (!suspects_.empty() && !is_worth_a_doubt(suspects_.back().second)) suspects_.pop_back();
     if (suspects_.empty()) return std::nullopt;
     constexpr std::size_t kMaxCompared = 4096;
-    for (const Wire wire : suspects_ | std::views::reverse | std::views::take(kMaxCompared)) {
-      if (circuit_.has_bit_row(wire) || is_assigned(wire) ||
-          circuit_.rows_of(suspects_.back()).empty())
-        break;
-      effort.spend(1);
-      if (!agenda_.is_settled(wire) && leads_on(wire)) return Doubt{Doubt::Kind::free, wire};
+    std::pair best(INT_MAX, suspects_.back().second);
+    for (const auto& [rank, wire] :
+         suspects_ | std::views::reverse | std::views::take(kMaxCompared)) {
+      if (rank > 1 || best.first == 0) break;
+      effort.spend(circuit_.some_rows_of(wire).size());
+      if (is_worth_a_doubt(wire)) best = std::min(best, {distance_from_front(rank, wire), wire});
     }
-    return Doubt{Doubt::Kind::free, suspects_.back()};
+    return Doubt{Doubt::Kind::free, best.second};
   }
 
  private:
-  // Returns whether a row lacks only this wire and one other. Wires far behind the front have no such row.
-  [[nodiscard]] bool leads_on(Wire wire) const {
-    return std::ranges::any_of(circuit_.some_rows_of(wire),
-                               [&](Row row) { return agenda_.open_count(row) == 2; });
+  // Nothing follows from a wire whose only row has no other open wire, such as an unused quotient.
+  [[nodiscard]] bool is_worth_a_doubt(Wire wire) const {
+    const auto rows = circuit_.rows_of(wire);
+    return !agenda_.is_settled(wire) &&
+           (circuit_.is_output(wire) || rows.size() != 1 || agenda_.open_count(rows[0]) > 1);
+  }
+  // Guesses how far a wire is behind the settled ones. It is nearest if a row lacks only it and one
+  // other. But a row can also compare or multiply the end of a long calculation with a settled wire.
+  [[nodiscard]] int distance_from_front(int rank, Wire wire) const {
+    const auto is_derived = [&](Wire other) {
+      return agenda_.is_settled(other) && !circuit_.is_input(other);
+    };
+    const bool waits = waits_as_quotient(wire);
+    bool leads_on = false;
+    for (const Row row : circuit_.some_rows_of(wire)) {
+      if (agenda_.open_count(row) != 2) continue;
+      leads_on = true;
+      const auto [a, b, c] = circuit_.row(row);
+      const bool may_only_use = a.empty()
+                                    ? waits || rank > 0
+                                    : waits && (c.size() == 1 || !is_alone_in_factor(wire, row));
+      if (!may_only_use && std::ranges::any_of(circuit_.wires_of(row), is_derived)) return 0;
+    }
+    if (circuit_.rows_of(wire).empty()) return 0;
+    return 1 + 4 * rank + (waits ? 2 : 0) + (leads_on ? 0 : 1);
+  }
+
+  [[nodiscard]] bool is_alone_in_factor(Wire wire, Row index) const {
+    const auto [a, b, c] = circuit_.row(index);
+    return (a.size() == 1 && a[0].wire == wire) || (b.size() == 1 && b[0].wire == wire);
+  }
+  [[nodiscard]] bool waits_as_quotient(Wire wire) const {
+    return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row row) {
+      return agenda_.open_count(row) > 2 && is_alone_in_factor(wire, row);
+    });
   }
 
   // Returns whether nothing follows from the wire, as with the inverse in a test for zero.
@@ -175,7 +210,7 @@ class Doubter {
   const Agenda& agenda_;
   const Rules& rules_;
   const Assignments assignments_;
-  std::vector<Wire> suspects_;  // The likeliest comes last.
+  std::vector<std::pair<int, Wire>> suspects_;  // With their ranks. The likeliest comes last.
   std::size_t seen_rows_ = 0;
 };
 
@@ -205,7 +240,7 @@ Wire result_of_zero_test(const NormalCircuit& circuit, Row index) {
   const RowTerms row = circuit.row(index);
   if (row.is_linear() || row.c.size() != 2 || row.c[0].wire != 0) return kNone;
   const Wire result = row.c[1].wire;
-  const bool has_partner = std::ranges::any_of(circuit.some_rows_of(result), [&](Row other) {
+  const bool has_partner = std::ranges::any_of(circuit.rows_near(result, index), [&](Row other) {
     const auto divisor = divisor_of(circuit.row(other), result);
     return circuit.row(other).c.empty() && divisor &&
            (are_proportional(*divisor, row.a) || are_proportional(*divisor, row.b));

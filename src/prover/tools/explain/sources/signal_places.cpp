@@ -10,20 +10,27 @@ std::optional<SignalPlace> find_signal(std::span<const SourceFile> sources, std:
   for (const SourceFile& file : sources) {
     if (wanted.empty()) wanted = file.main_template();
   }
+  std::vector<std::string_view> parts;
+  for (const auto piece : std::views::split(name, '.') | std::views::drop(1))
+    parts.emplace_back(piece.begin(), std::ranges::find(piece, '['));
   std::optional<SignalPlace> place;
-  for (const auto piece : std::views::split(name, '.') | std::views::drop(1)) {
-    const std::string_view part(piece.begin(), std::ranges::find(piece, '['));
-    std::optional<SourceFile::Instantiation> component;
-    for (const SourceFile& file : sources) {
-      const auto found =
-          std::ranges::find(file.definitions(), wanted, &SourceFile::Definition::name);
-      if (found == file.definitions().end()) continue;
-      component = file.instantiation(*found, part);
-      const std::uint32_t line =
-          component && component->line != 0 ? component->line : file.line_of(*found, part);
-      if (line != 0) place = {file.path(), line};
-      break;
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    const auto defines_it = [&](const SourceFile& file) {
+      return std::ranges::count(file.definitions(), wanted, &SourceFile::Definition::name) > 0;
+    };
+    const auto file = std::ranges::find_if(sources, defines_it);
+    if (file == sources.end()) break;
+    const auto& definition =
+        *std::ranges::find(file->definitions(), wanted, &SourceFile::Definition::name);
+    if (i + 2 >= parts.size()) {
+      const std::uint32_t hint =
+          file->line_of_hint(definition, i + 2 == parts.size() ? parts[i] : "", parts.back());
+      if (hint != 0) return SignalPlace{file->path(), hint};
     }
+    const auto component = file->instantiation(definition, parts[i]);
+    const std::uint32_t line =
+        component && component->line != 0 ? component->line : file->line_of(definition, parts[i]);
+    if (line != 0 && (component || !place)) place = {file->path(), line};
     if (!component) break;
     wanted = component->template_name;
   }

@@ -10,8 +10,8 @@ struct SignalPlace {
 };
 
 // Follows a name such as "main.step[2].out" from `component main` through the templates. Returns the
-// line that assigns the signal with <--, or else the first that names it. If a template is missing,
-// returns the line of its component.
+// line that assigns the signal with <--, in its template or in the one that uses it. Otherwise returns the line
+// that makes its component, or for a signal of main the first that names it.
 std::optional<SignalPlace> find_signal(std::span<const SourceFile> sources, std::string_view name);
 
 }  // namespace zkp::prover::tools::explain

@@ -147,15 +147,27 @@ std::optional<SourceFile::Instantiation> SourceFile::instantiation(
 }
 
 std::uint32_t SourceFile::line_of(const Definition& definition, std::string_view signal) const {
-  std::uint32_t first = 0;
-  for (std::size_t i = definition.first; i < definition.end;) {
-    const std::size_t start = i++;
-    if (token(start) != signal || token(start - 1) == ".") continue;
-    while (token(i) == "[") i = after_brackets(i, "]");
-    if (token(i) == "<--" || token(start - 1) == "-->") return tokens_[start].line;
-    if (first == 0) first = tokens_[start].line;
+  for (std::size_t i = definition.first; i < definition.end; ++i) {
+    if (token(i) == signal && token(i - 1) != ".") return tokens_[i].line;
   }
-  return first;
+  return 0;
+}
+
+std::uint32_t SourceFile::line_of_hint(const Definition& definition, std::string_view component,
+                                       std::string_view signal) const {
+  const auto take = [&](std::size_t& i, std::string_view name) {
+    if (token(i) != name) return false;
+    for (++i; token(i) == "[";) i = after_brackets(i, "]");
+    return true;
+  };
+  for (std::size_t start = definition.first; start < definition.end; ++start) {
+    std::size_t i = start;
+    if (token(start - 1) == "." || (!component.empty() && !(take(i, component) && take(i, "."))))
+      continue;
+    if (take(i, signal) && (token(i) == "<--" || token(start - 1) == "-->"))
+      return tokens_[start].line;
+  }
+  return 0;
 }
 
 std::vector<SourceFile::Constraint> SourceFile::constraints(const Definition& definition) const {

@@ -53,8 +53,11 @@ class SourceFile {
   // component gets exactly one template.
   [[nodiscard]] std::optional<Instantiation> instantiation(const Definition& parent,
                                                            std::string_view component) const;
-  // Returns the line on which <-- assigns the signal, or else the first with its name, or else 0.
+  // Returns the first line with the signal's name, or 0.
   [[nodiscard]] std::uint32_t line_of(const Definition& definition, std::string_view signal) const;
+  // Returns the line on which <-- assigns the signal, or 0. Unless `component` is empty, it has the signal.
+  [[nodiscard]] std::uint32_t line_of_hint(const Definition& definition, std::string_view component,
+                                           std::string_view signal) const;
   [[nodiscard]] std::vector<Constraint> constraints(const Definition& definition) const;
   // Returns the line in printable ASCII, without surrounding spaces. A very long line is truncated.
   [[nodiscard]] std::string text_of_line(std::uint32_t line) const;
