@@ -43,6 +43,10 @@ class Fault:
     template: str
     span: tuple[int, int]
 
+    @property
+    def is_deletion(self) -> bool:
+        return self.span[1] - self.span[0] > len("<==")
+
     @contextlib.contextmanager
     def planted(self) -> Iterator[None]:
         saved, text, (start, end) = self.file.read_bytes(), self.file.read_text(), self.span
@@ -132,12 +136,13 @@ class Experiment:
         if arguments.zkfuzz:
             self.peers["zkFuzz"] = lambda circuit, fault: zkfuzz(arguments.zkfuzz, circuit, fault)
         self.outcomes: collections.Counter[str] = collections.Counter()
-        self.open_copies = 0
+        self.only_deletions, self.open_copies = arguments.only_deletions, 0
         self.compared: dict[str, list[tuple[bool, float]]] = collections.defaultdict(list)
 
     def try_circuit(self, circuit: Circuit) -> None:
         r1cs = circuit.compile()
         original, faults, left = circuit.check(), circuit.faults(), self.copies
+        faults = [fault for fault in faults if fault.is_deletion or not self.only_deletions]
         self.choice.shuffle(faults)
         while original["passed"] and faults and left:
             fault = faults.pop()
@@ -179,6 +184,7 @@ def main() -> None:
     parser.add_argument("folders", nargs="+", type=Path)
     parser.add_argument("--copies", type=int, default=5, help="of each circuit, at most")
     parser.add_argument("--sample", type=int, default=1, metavar="N", help="other checkers get every Nth copy that is not proved unique")
+    parser.add_argument("--only-deletions", action="store_true", help="most statements have <==, so few copies lack one with ===")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--circom", required=True, metavar="PROGRAM")
     parser.add_argument("--circomspect", metavar="PROGRAM")
