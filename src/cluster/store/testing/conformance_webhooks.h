@@ -44,9 +44,9 @@ TEST_P(StoreConformance, ChangesOfAWebhookStayInItsProjectAndAreLogged) {
   std::vector<std::string> changes;
   for (const AuditEntry& entry : ok(store_->accounts().audit_log({})))
     changes.push_back(entry.change);
+  const std::string replaced = "replaced the secret of webhook one";
   EXPECT_THAT(changes,
-              testing::ElementsAre("deleted webhook one", "replaced the secret of webhook one",
-                                   "replaced the secret of webhook one",
+              testing::ElementsAre("deleted webhook one", replaced, replaced, replaced, replaced,
                                    "created webhook one for https://shop.example"));
 }
 
