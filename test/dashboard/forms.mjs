@@ -13,7 +13,7 @@ async function signalsOf(page) {
 }
 
 async function createKeysOnce({ page, allowErrors }) {
-  allowErrors(/ERR_CONNECTION_RESET/);
+  allowErrors(/ERR_CONNECTION_RESET|status of 409/);
   await open(page, `${url}/#/access`, "Access");
   await page.type("#label", "twice");
   await page.$eval("#create", (form) => [form.requestSubmit(), form.requestSubmit()]);
