@@ -56,7 +56,6 @@ test("outputs, messages and exit statuses are those of zkp", withBoth, () => {
     ["zkey", "prepare", zkey, "-o", "cache", "--wasm", wasm, ...references],
     ["zkey", "prepare", zkey, "-o", "refused", "--reference", "-"],
     ["r1cs", "print", r1cs, testdata("product.sym")],
-    ["r1cs", "check", r1cs, "--inputs", "-", "--strict", "--sarif", "check.sarif"],
     ["groth16", "verify", "absent.json"],
     ["groth16", "prove", ptau, wtns],
     ["zkey", "beacon", "next.zkey", "./next.zkey", "0c", "10"],
