@@ -410,8 +410,8 @@ paths:
       security: [{apiKey: [admin]}]
       summary: Replace the secret of a webhook
       description: >-
-        Until 24 hours after the last replacement, deliveries also have a signature with each earlier secret. With 16
-        of these, another replacement is refused (409).
+        Until 24 hours after the last replacement, deliveries also have a signature with each of up to 16 earlier
+        secrets.
       parameters:
         - name: Idempotency-Key
           in: header
@@ -421,7 +421,6 @@ paths:
         "200": {$ref: "#/components/responses/WebhookWithSecret"}
         "400": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
-        "409": {$ref: "#/components/responses/Problem"}
   /api/v1/webhooks/{webhook_id}/resume:
     parameters:
       - $ref: "#/components/parameters/WebhookId"

@@ -68,7 +68,7 @@ const beforeReload = new Map(Object.entries(unanswered));
 async function sendChange(method, path, json, change) {
   const place = `${actor.keyId} ${method} ${path}`;
   const [sentAt, storedKey] = JSON.parse(beforeReload.get(place) ?? "[]");
-  const earlierKey = Date.now() - sentAt < REPETITION_MS ? storedKey : null;
+  const earlierKey = Math.abs(Date.now() - sentAt) < REPETITION_MS ? storedKey : null;
   beforeReload.delete(place);
   change.id ??= earlierKey ?? newId();
   unanswered[place] = JSON.stringify([Date.now(), change.id]);

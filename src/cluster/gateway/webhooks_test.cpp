@@ -492,14 +492,19 @@ TEST_F(WebhooksTest, CountsTheTasksThatWereDeletedBeforeTheirDelivery) {
 }
 
 TEST_F(WebhooksTest, EarlierSecretsSignForADay) {
-  const std::string old_secret = create()["secret"];
+  create();
+  for (int i = 0; i < 50; ++i) {
+    clock_.advance(23h);
+    post("/secret");
+  }
+  const std::string dropped = post("/secret")["secret"], old_secret = post("/secret")["secret"];
   for (int i = 0; i < 15; ++i) post("/secret");
   const std::string secret = post("/secret")["secret"];
-  EXPECT_EQ(client().post(path_ + "/secret", "{}").status, 409U);
   EXPECT_NE(secret, old_secret);
   end_task();
   EXPECT_TRUE(receiver_.await(1).is_signed_with(secret));
   EXPECT_TRUE(receiver_.await(1).is_signed_with(old_secret));
+  EXPECT_FALSE(receiver_.await(1).is_signed_with(dropped));
   clock_.advance(24h);
   end_task();
   EXPECT_TRUE(receiver_.await(2).is_signed_with(secret));

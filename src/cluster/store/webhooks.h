@@ -100,7 +100,7 @@ class WebhookStore {
   virtual base::Status remove(const WebhookChange& change) = 0;
   // It also changes nothing if the seeds have the same first kSeedTagBytes, as in a repeated request.
   // The replaced seed joins the previous ones if it is younger than kPreviousSecretLifetime, and
-  // otherwise takes their place.
+  // otherwise takes their place. The list is cut after 2,000 bytes, far behind the seeds that sign.
   virtual base::Status replace_secret(const WebhookChange& change, const WebhookSecret& secret) = 0;
   // Enables the webhook, also after a restore, ends its pause, makes up to kMaxResumedRetries due,
   // and takes it from its holder.

@@ -96,6 +96,14 @@ TEST_F(BlameTest, ANewLeaderKnowsAWorkersFaults) {
   EXPECT_EQ(next.rows.at(TestWorld::id(good)).task.worker.value, "w2");
 }
 
+TEST_F(BlameTest, ANewLeaderDoesNotCountTheAbsenceOfAnUnreliableWorkerAgain) {
+  TestWorld next;
+  next.tell(TookOver{.workers = {{{"w1"}, {.faults = 2}}}});
+  next.pass(1min);
+  EXPECT_EQ(next.scheduler().workers().at(0).health, Health::dead);
+  EXPECT_EQ(next.scheduler().workers().at(0).faults, 2U);
+}
+
 TEST_F(BlameTest, ANewLeaderKnowsWhereATaskWasLost) {
   TestWorld::Row lost;
   lost.task.losses = task::kMaxLosses - 1;

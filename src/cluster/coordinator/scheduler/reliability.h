@@ -29,7 +29,7 @@ class Reliability {
   void expire(LeaseTime lease_now);
 
   [[nodiscard]] std::size_t faults() const { return faults_.size(); }
-  // A worker that has recovered is as near to being unreliable as one with a single fault.
+  // Returns the count for the next leader. A worker that has recovered keeps only one fault.
   [[nodiscard]] std::uint32_t open_faults() const;
   [[nodiscard]] bool is_unreliable() const { return faults_.size() >= 2 && !has_recovered_; }
   // Returns whether it should get no task that another worker can run, as of the last expire().

@@ -133,7 +133,7 @@ void Scheduler::run_timers() {
 
 void Scheduler::expire_leases() {
   for (const WorkerId& worker : workers_.expire(lease_now_)) {
-    // An unreliable worker that has never connected to this leader was away before.
+    // Without slots, it has never connected to this leader, and the earlier one may have counted its absence.
     const KnownWorker& known = *workers_.find(worker);
     if (known.slots > 0 || !known.vitals.reliability().is_unreliable()) note_fault(worker);
     lose_worker(worker);

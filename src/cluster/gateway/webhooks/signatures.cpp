@@ -12,6 +12,9 @@
 namespace zkp::cluster::gateway {
 namespace {
 
+// Each makes the header with the signatures 48 bytes longer.
+constexpr std::ptrdiff_t kMaxPreviousSecrets = 16;
+
 std::string signature_with(const base::Bytes& secret, std::string_view content) {
   base::Sha256Digest code{};
   ZKP_ASSERT(HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()),
@@ -20,14 +23,6 @@ std::string signature_with(const base::Bytes& secret, std::string_view content) 
 }
 
 }  // namespace
-
-std::vector<std::string> previous_seeds_of(const store::Webhook& webhook, base::Time now) {
-  std::vector<std::string> seeds;
-  if (now >= webhook.secret.made_at + store::kPreviousSecretLifetime) return seeds;
-  for (const auto seed : std::views::split(webhook.previous_seeds, ','))
-    seeds.emplace_back(seed.begin(), seed.end());
-  return seeds;
-}
 
 // No request begins with "webhook ", so no stored fingerprint is ever a secret.
 WebhookSigner::WebhookSigner(const Fingerprints& fingerprints)
@@ -50,8 +45,10 @@ std::string WebhookSigner::reveal(const store::WebhookSecret& secret) const {
 std::string WebhookSigner::sign(const store::Webhook& webhook, std::string_view content,
                                 base::Time now) const {
   std::string signatures = signature_with(derive(webhook.secret.seed), content);
-  for (const std::string& seed : previous_seeds_of(webhook, now))
-    signatures += " " + signature_with(derive(seed), content);
+  if (now >= webhook.secret.made_at + store::kPreviousSecretLifetime) return signatures;
+  for (const auto seed :
+       std::views::split(webhook.previous_seeds, ',') | std::views::take(kMaxPreviousSecrets))
+    signatures += " " + signature_with(derive({seed.begin(), seed.end()}), content);
   return signatures;
 }
 

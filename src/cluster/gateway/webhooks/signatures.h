@@ -2,7 +2,6 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "base/random.h"
 #include "cluster/gateway/requests/fingerprints.h"
@@ -11,9 +10,6 @@
 // The secrets and signatures of the Standard Webhooks specification, version 1.0.0. A secret is
 // derived from a random seed with the gateways' key, so the database alone does not reveal it.
 namespace zkp::cluster::gateway {
-
-// Returns the seeds of the earlier secrets that still sign.
-std::vector<std::string> previous_seeds_of(const store::Webhook& webhook, base::Time now);
 
 class WebhookSigner {
  public:
@@ -30,8 +26,8 @@ class WebhookSigner {
     return secret.key_check == key_check_;
   }
 
-  // Returns the header webhook-signature for "ID.TIMESTAMP.BODY". It has a signature for the
-  // secret, and one for each of previous_seeds_of().
+  // Returns the header webhook-signature for "ID.TIMESTAMP.BODY". For a day after a change of the
+  // secret, it also has signatures with the previous ones.
   [[nodiscard]] std::string sign(const store::Webhook& webhook, std::string_view content,
                                  base::Time now) const;
 

@@ -21,8 +21,6 @@ using store::Webhook;
 
 // A repetition of the request that has made a secret shows it again for this long.
 constexpr std::chrono::hours kSecretRepetition{1};
-// Each makes the header with the signatures 48 bytes longer.
-constexpr std::size_t kMaxPreviousSecrets = 16;
 
 constexpr std::array kEndsOfTasks = {task::Status::completed, task::Status::failed,
                                      task::Status::cancelled};
@@ -170,15 +168,7 @@ WebhookHandler::Reply WebhookHandler::remove(const Request& request) const {
 WebhookHandler::Reply WebhookHandler::rotate_secret(const Request& request) const {
   ZKP_TRY(const std::string tag, tag_of(request));
   ZKP_TRY(const Webhook before, find(request));
-  const bool is_repeated =
-      before.secret.seed.starts_with(tag) || before.previous_seeds.contains(tag);
-  if (!is_repeated) {
-    if (previous_seeds_of(before, deps_.clock.now()).size() >= kMaxPreviousSecrets &&
-        deps_.signer.has_key_of(before.secret)) {
-      return Error{ErrorCode::conflict, fmt::format("{} earlier secrets of this webhook still "
-                                                    "sign. Wait for a day, or replace the webhook",
-                                                    kMaxPreviousSecrets)};
-    }
+  if (!before.previous_seeds.contains(tag)) {
     ZKP_CHECK(deps_.store.webhooks().replace_secret(
         change_of(request), deps_.signer.make_secret(tag, deps_.random, deps_.clock.now())));
   }

@@ -31,7 +31,7 @@ constexpr PgQuery kReplaceSecret{
     "replace_secret",
     LOGGED("UPDATE webhooks SET previous_seed = CASE WHEN key_check <> $7 THEN '' "
            "WHEN seed_made_at <= $10 OR previous_seed = '' THEN seed "
-           "ELSE seed || ',' || previous_seed END, "
+           "ELSE left(seed || ',' || previous_seed, 2000) END, "
            "seed = $6, key_check = $7, seed_made_at = $8",
            " AND left(seed, $9::bigint::int) <> left($6, $9::bigint::int)", "")};
 constexpr PgQuery kResumeWebhook{

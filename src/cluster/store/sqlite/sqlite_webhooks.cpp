@@ -73,7 +73,7 @@ class SqliteWebhooks final : public WebhookStore {
       ZKP_CHECK(
           c.run("UPDATE webhooks SET previous_seed = CASE WHEN key_check <> ?4 THEN '' "
                 "WHEN seed_made_at <= ?7 OR previous_seed = '' THEN seed "
-                "ELSE seed || ',' || previous_seed END, seed = ?3, "
+                "ELSE substr(seed || ',' || previous_seed, 1, 2000) END, seed = ?3, "
                 "key_check = ?4, seed_made_at = ?5 WHERE project = ?1 AND id = ?2 "
                 "AND substr(seed, 1, ?6) <> substr(?3, 1, ?6)",
                 change.project, change.id, secret.seed, secret.key_check, secret.made_at,
