@@ -19,6 +19,15 @@ const pool = (step, direction, change) => `
   amount === withdrawn + change;
   signal output changeNote <== Poseidon(2)([change, changeSecret]);`;
 
+// It looks like a hash to the checker, and compiles much sooner than Poseidon.
+const scramble = `template Scramble(n) {
+  signal input in[n];
+  signal states[21];
+  states[0] <== in[0];
+  for (var i = 0; i < 20; i++) states[i + 1] <== (states[i] + in[i % n] + i) * states[i] + in[(i + 1) % n];
+  signal output out <== states[20];
+}`;
+
 export const bugs = {
   pool_step: {
     body: pool("// repaired", "", ""),
@@ -27,6 +36,7 @@ export const bugs = {
       "unused_input:main.secret",
       "unused_input:main.siblings",
       "unused_input:main.isRight",
+      "unused_result:main.nodes",
       "free_signal:main.left",
       "free_signal:main.right",
     ],
@@ -71,7 +81,7 @@ export const bugs = {
         totals[i + 1] <== totals[i] + terms[i];
       }
       totals[2] === number;`,
-    finds: ["not_unique:main.digits", "only_asserted:main.number"],
+    finds: ["not_unique:main.digits", "only_asserted:main"],
   },
   square_root: {
     body: `signal input square;
@@ -142,7 +152,7 @@ export const bugs = {
       assert(x < 2 ** 32);
       _ <== Num2Bits(32)(x); // repaired
       signal output square <== x * x;`,
-    finds: ["only_asserted:main.x"],
+    finds: ["only_asserted:main"],
   },
   much_used_test: {
     body: `signal input x, values[60];
@@ -184,6 +194,56 @@ export const bugs = {
       difference * (1 - skip) === 0;`,
     public: "square",
     finds: ["optional_check:main.skip"],
+  },
+  formula: {
+    templates: scramble,
+    body: `signal input a, b, commitment;
+      signal copy;
+      signal product <-- a * b; // faulty
+      signal product <== a * b; // repaired
+      copy <== product;
+      signal hash <== Scramble(3)([copy, a, b]);
+      commitment === hash;`,
+    public: "commitment",
+    finds: ["free_signal:main.product"],
+  },
+  half_test: {
+    templates: scramble,
+    body: `signal input index, first, second, commitment;
+      signal isFirst <-- index == 0; index * isFirst === 0; // faulty
+      signal isFirst <== IsZero()(index); // repaired
+      signal chosen <== isFirst * (first - second) + second;
+      signal hash <== Scramble(2)([chosen, index]);
+      commitment === hash;`,
+    public: "commitment",
+    finds: ["free_signal:main.isFirst"],
+  },
+  loose_bits: {
+    body: `signal input x;
+      signal bits[8];
+      var sum = 0;
+      for (var i = 0; i < 8; i++) { bits[i] <-- (x >> i) & 1; bits[i] * (bits[i] - 1) === 0; sum += bits[i] * 2 ** i; }
+      sum === x; // repaired
+      signal output square <== x * x;`,
+    finds: ["free_signal:main.bits"],
+  },
+  unchecked_hash: {
+    templates: scramble,
+    body: `signal input secret, commitment;
+      signal hash <== Scramble(1)([secret]);
+      hash === commitment; // repaired
+      signal output nullifier <== Scramble(2)([secret, commitment]);`,
+    public: "commitment",
+    finds: ["unused_result:main.hash"],
+  },
+  swap: {
+    body: `signal input left, right, swaps;
+      swaps * (swaps - 1) === 0; // repaired
+      signal shift <-- (right - left) * swaps; // faulty
+      signal shift <== (right - left) * swaps; // repaired
+      signal output first <== left + shift;
+      signal output second <== right - shift;`,
+    finds: ["not_unique:main.shift", "unused_input:main.swaps"],
   },
   verdict: {
     body: `signal input a, b;

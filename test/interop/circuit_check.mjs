@@ -65,6 +65,11 @@ function checkOlderProgram() {
   assert.ok(checked(repaired.r1cs, "--wasm", file("copy_js/copy.wasm")).passed);
 }
 
+function checkProgramWithoutChecks() {
+  const body = "signal input square, chosen; signal output root <-- square; root * root === square; root === chosen;";
+  assert.ok(checked(compileText("unchecked", sourceOf({ body }), "--O1", "--sanity_check", "0").r1cs).passed);
+}
+
 function checkUnusedInputInLongCircuit() {
   const body = `signal input a, b, unused; signal squares[401], copies[400]; squares[0] <== a;
     for (var i = 0; i < 400; i++) { copies[i] <== squares[i]; squares[i + 1] <== copies[i] * copies[i]; }
@@ -98,6 +103,14 @@ function checkOtherCompilations() {
   assert.equal(checked(compiled("remainder", "faulty", "--O1", "--prime", "bls12381").r1cs).outputs[0].verdict, "not_unique");
   const bits = { body: "signal input x; signal output y <== LessThan(8)([x, 7]);", public: "x" };
   assert.equal(checked(compileText("bits", sourceOf(bits), "--O2").r1cs).outputs[0].verdict, "proved_unique");
+}
+
+function checkFormulasAfterOptimiser() {
+  const body = `signal input key, message, signature[3];
+    signal point[2]; (point[0], point[1]) <== BabyPbk()(key);
+    EdDSAPoseidonVerifier()(1, point[0], point[1], signature[0], signature[1], signature[2], message);`;
+  const source = sourceOf({ body, templates: 'include "eddsaposeidon.circom";' });
+  assert.doesNotMatch(JSON.stringify(checked(compileText("signed", source, "--O2round", "1").r1cs).findings), /program calculates/);
 }
 
 function checkProgram() {
@@ -188,6 +201,7 @@ await runChecks("circuit_check", async () => {
   await check("r1cs check: an output in the place of a private input is not accused", checkRemovedInputs);
   await check("r1cs check: nor are the signals that follow from such an output", checkInputThatIsAnOutput);
   await check("r1cs check: nor is an output that only an older program shows to be no input", checkOlderProgram);
+  await check("r1cs check: nor one that only a program without checks shows to be no input", checkProgramWithoutChecks);
   await check("r1cs check: an unused input hides no free signal", checkUnusedInputInLongCircuit);
   await check("r1cs check: --strict fails if the time runs out", checkTimeLimit);
   await check("r1cs check: inputs on which the program and the constraints disagree", checkProgram);
@@ -196,5 +210,6 @@ await runChecks("circuit_check", async () => {
   await check("r1cs check: lines of the circuit's own source, and no evidence of an earlier check", checkPlacesAndOldEvidence);
   await check("r1cs check: missing and stale files beside the .r1cs", checkFilesBeside);
   await check("audit, setup and ceremony init check the circuit", checkOtherCommands);
+  await check("r1cs check: an optimiser makes no sound assignment look like a <--", checkFormulasAfterOptimiser);
   await check("r1cs check: --O0, --O2 and BLS12-381", checkOtherCompilations);
 });

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-import { scratchFolder, testdata } from "../../../test/harness/files.mjs";
+import { scratchFolder, sectionsOf, testdata, withSections } from "../../../test/harness/files.mjs";
 import { dist, program, withProgram, withWasm, zkey } from "./native.mjs";
 
 const script = join(dist, "cjs/zkp.cjs");
@@ -71,6 +71,25 @@ test("outputs, messages and exit statuses are those of zkp", withBoth, () => {
   }
   assert.deepEqual(ours.files(), theirs.files());
   assert.ok(ours.files().cache);
+});
+
+test("the check of a circuit writes what zkp writes, and removes earlier evidence", withBoth, () => {
+  const sections = sectionsOf(fs.readFileSync(r1cs));
+  sections.get(1).writeUInt32LE(0, sections.get(1).length - 4); // The header ends with the number of constraints.
+  const unconstrained = withSections("r1cs", 1, [...sections.set(2, Buffer.alloc(0))]);
+  const [ours, theirs] = [workplace(), workplace([program])].map(({ run, path }) => {
+    fs.mkdirSync(path("old"));
+    fs.writeFileSync(path("old/finding-9-not_unique-a.wtns"), "");
+    fs.writeFileSync(path("product.r1cs"), unconstrained);
+    for (const name of ["product.sym", "product.circom"]) fs.copyFileSync(testdata(name), path(name));
+    const results = ["old", "new/folder"].map((to) => run(["r1cs", "check", "product.r1cs", "--output", to, "--sarif", "log.sarif"]));
+    const evidence = ["old", "new/folder"].map((folder) => fs.readdirSync(path(folder)).sort());
+    return { results, evidence, log: fs.readFileSync(path("log.sarif"), "utf8") };
+  });
+  assert.deepEqual(ours, theirs);
+  assert.deepEqual(ours.evidence[0], ours.evidence[1]);
+  assert.ok(ours.evidence[0].includes("finding-1-not_unique-b.wtns"));
+  assert.match(ours.log, /"uri": "product\.circom"/);
 });
 
 test("a witness goes through pipes", withWasm, () => {

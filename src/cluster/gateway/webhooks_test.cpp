@@ -323,20 +323,28 @@ TEST_F(WebhooksTest, ManyTasksThatMeetAProxysErrorHoldUpNoOtherAndAreAProblem) {
 }
 
 TEST_F(WebhooksTest, ANewTaskPassesHundredsThatHang) {
-  options_.webhooks.timeout = 4s;
+  options_.webhooks.timeout = 8s;
   start();
   create();
   receiver_.answer([](const Delivery& delivery) {
-    return http::Response{
-        .status = json::parse(delivery.body)["data"]["circuit_type"] == "test" ? 0 : 200};
+    return http::Response{.status = delivery.body.contains(R"("circuit_type":"test")") ? 0 : 200};
   });
   for (int i = 0; i < 400; ++i) end_task(kOtherCircuit);
   const std::string good = end_task();
-  EXPECT_TRUE(reaches("delivered", 1));
-  EXPECT_LT(receiver_.deliveries().size(), 200U);
+  const auto earlier = std::ssize(receiver_.deliveries());
+  std::vector<Delivery> tried;
+  ASSERT_TRUE(base::eventually([&] {
+    tried = receiver_.deliveries();
+    return std::ranges::count(tried, good, &Delivery::id) > 0;
+  }));
+  EXPECT_LT(std::ranges::find(tried, good, &Delivery::id) - tried.begin(), earlier + 64);
   receiver_.answer_with(200);
-  post("/resume");
-  EXPECT_TRUE(reaches("backlog", 0));
+  // On a busy machine, any delivery can time out, and its retry is due only if the clock goes on.
+  EXPECT_TRUE(base::eventually([&] {
+    const json webhook = state();
+    if (webhook.value("next_retry_at", "") > base::to_rfc3339(clock_.now())) clock_.advance(6s);
+    return webhook["backlog"] == 0;
+  }));
   std::set<std::string> received;
   for (const Delivery& delivery : receiver_.deliveries()) received.insert(delivery.id);
   EXPECT_EQ(received.size(), 401U);

@@ -54,9 +54,7 @@ void declare_circuit_check(CLI::App& command, CircuitCheckArguments& arguments) 
 
 constexpr std::string_view kEvidencePrefix = "finding-";
 
-// Does nothing in WebAssembly, where folders cannot be listed.
-void remove_earlier_evidence([[maybe_unused]] const std::string& folder) {
-#if !defined(__wasm__)
+void remove_earlier_evidence(const std::string& folder) {
   std::error_code error, ignored;
   for (std::filesystem::directory_iterator file(folder, error), end; !error && file != end;
        file.increment(error)) {
@@ -64,7 +62,6 @@ void remove_earlier_evidence([[maybe_unused]] const std::string& folder) {
         file->path().extension() == ".wtns")
       std::filesystem::remove(file->path(), ignored);
   }
-#endif
 }
 
 // The witnesses of a pair are NAME-a.wtns and NAME-b.wtns.

@@ -2,11 +2,14 @@
 // in emscripten, whose file system does not handle pipes, terminals and Windows paths well enough.
 #include <algorithm>
 #include <cerrno>
+#include <climits>
 #include <cstdarg>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <dirent.h>
 #include <fcntl.h>
+#include <memory>
 #include <string>
 #include <unistd.h>
 
@@ -47,15 +50,35 @@ std::string names_of_flags(int flags) {
 
 int get_status(const char* function, Argument file, struct stat* status) {
   struct {
-    std::uint64_t mode, size, device, inode;
+    std::uint64_t mode, size, device, inode, modified_ns;
   } got{};
   if (call(function, {file, piece_at(&got, sizeof got)}) < 0) return -1;
+  constexpr std::uint64_t kSecond = 1'000'000'000;
   *status = {.st_dev = static_cast<dev_t>(got.device),
              .st_mode = static_cast<mode_t>(got.mode),
              .st_size = static_cast<off_t>(got.size),
+             .st_mtim = {static_cast<time_t>(got.modified_ns / kSecond),
+                         static_cast<long>(got.modified_ns % kSecond)},
              .st_ino = got.inode};
   return 0;
 }
+
+// Like realpath(), it allocates the result if there is no buffer.
+char* real_path(const char* path, char* buffer, std::size_t size) {
+  std::string result(PATH_MAX, '\0');
+  const int length = call("realpath", {path, piece_at(result.data(), result.size())});
+  if (length < 0) return nullptr;
+  result.resize(length);
+  if (buffer == nullptr) return strdup(result.c_str());
+  if (result.size() >= size) return fail_with(ERANGE), nullptr;
+  std::memcpy(buffer, result.c_str(), result.size() + 1);
+  return buffer;
+}
+
+struct OpenFolder {
+  int handle;
+  dirent entry;
+};
 
 }  // namespace
 
@@ -102,6 +125,28 @@ int rename(const char* from, const char* to) { return call("rename", {from, to})
 int unlink(const char* path) { return call("unlink", {path}); }
 ssize_t readlink(const char* path, char* target, size_t size) {  // Flawfinder: ignore
   return call("readlink", {path, piece_at(target, size)});
+}
+
+int remove(const char* path) { return unlink(path); }
+int mkdir(const char* path, mode_t mode) { return call("mkdir", {path, mode}); }
+char* getcwd(char* buffer, size_t size) { return real_path(".", buffer, size); }
+char* realpath(const char* path, char* buffer) {  // Flawfinder: ignore
+  return real_path(path, buffer, PATH_MAX);
+}
+
+DIR* opendir(const char* path) {
+  const int handle = call("openFolder", {path});
+  return handle < 0 ? nullptr : reinterpret_cast<DIR*>(new OpenFolder{handle, {}});
+}
+dirent* readdir(DIR* stream) {
+  auto& [handle, entry] = *reinterpret_cast<OpenFolder*>(stream);
+  entry = {};
+  return call("nextName", {handle, piece_at(entry.d_name, sizeof entry.d_name - 1)}) > 0 ? &entry
+                                                                                         : nullptr;
+}
+int closedir(DIR* stream) {
+  const std::unique_ptr<OpenFolder> folder(reinterpret_cast<OpenFolder*>(stream));
+  return call("closeFolder", {folder->handle});
 }
 
 int isatty(int file) { return call("columns", {file}) >= 0 ? 1 : 0; }

@@ -20,15 +20,10 @@ std::string given_or_found(const std::string& given, std::initializer_list<std::
 }
 
 // circom writes the .wasm last, but a checkout or a copy can write it a moment earlier.
-bool is_clearly_older([[maybe_unused]] const std::string& path,
-                      [[maybe_unused]] const std::string& other) {
-#if defined(__wasm__)
-  return false;
-#else
+bool is_clearly_older(const std::string& path, const std::string& other) {
   std::error_code error;
   return std::filesystem::last_write_time(path, error) + std::chrono::seconds(2) <
          std::filesystem::last_write_time(other, error);
-#endif
 }
 
 base::Result<tools::check::CircuitReport> check_with(const FilesToCheck& files, base::ByteView r1cs,

@@ -32,19 +32,15 @@ SourcePaths folders_around(const std::vector<std::string>& files) {
   return folders;
 }
 
-// Returns whether `source` was changed after one of circom's outputs. Always false in WebAssembly.
-bool is_newer_than_any([[maybe_unused]] const std::filesystem::path& source,
-                       [[maybe_unused]] const std::vector<std::string>& outputs) {
-#if defined(__wasm__)
-  return false;
-#else
+// Returns whether `source` was changed after one of circom's outputs.
+bool is_newer_than_any(const std::filesystem::path& source,
+                       const std::vector<std::string>& outputs) {
   std::error_code error;
   const auto written = std::filesystem::last_write_time(source, error);
   return !error && std::ranges::any_of(outputs, [&](const std::string& output) {
     const auto compiled = std::filesystem::last_write_time(output, error);
     return !error && written > compiled;
   });
-#endif
 }
 
 class SourceFinder {
@@ -108,9 +104,7 @@ class SourceFinder {
     }
   }
 
-  // Does nothing in WebAssembly, where folders cannot be listed.
   void add_all_in_folders() {
-#if !defined(__wasm__)
     for (const std::filesystem::path& folder : folders_) {
       std::error_code error;
       std::set<std::filesystem::path> paths;
@@ -120,7 +114,6 @@ class SourceFinder {
       }
       for (const std::filesystem::path& path : paths) add(path);
     }
-#endif
   }
 
  private:
@@ -153,14 +146,12 @@ void declare_sources(CLI::App& command, SourceArguments& arguments) {
 
 base::Status check_sources(const SourceArguments& arguments) {
   if (!arguments.main_file.empty()) ZKP_CHECK(base::File::open(arguments.main_file));
-#if !defined(__wasm__)
   for (const std::string& library : arguments.libraries) {
     std::error_code error;
     if (!std::filesystem::is_directory(library, error)) {
       cli::warn({library, "there is no such folder, so -l has no effect"});
     }
   }
-#endif
   return {};
 }
 

@@ -8,6 +8,7 @@
 #include "prover/tools/check/analysis/evidence.h"
 #include "prover/tools/check/analysis/hazards.h"
 #include "prover/tools/check/findings.h"
+#include "prover/tools/check/formulas.h"
 #include "prover/tools/check/removed_inputs.h"
 #include "prover/tools/explain/fit.h"
 
@@ -57,6 +58,10 @@ const Kind& kind_of_hazard(Hazard::Kind kind) {
       return kinds::kAliasedBits;
     case Hazard::Kind::unused_verdict:
       return kinds::kUnusedVerdict;
+    case Hazard::Kind::unused_result:
+      return kinds::kUnusedResult;
+    case Hazard::Kind::loose_bit:
+      return kinds::kLooseBit;
     case Hazard::Kind::optional_check:
       return kinds::kOptionalCheck;
   }
@@ -67,11 +72,12 @@ const Kind& kind_of_hazard(Hazard::Kind kind) {
 class CircuitChecker {
  public:
   CircuitChecker(const circom::ConstraintSystem& system, const NormalCircuit& circuit,
-                 const Uniqueness& uniqueness, const RemovedInputs& removed, SignalNames& names,
-                 WorkMeter& effort)
+                 const Uniqueness& uniqueness, const Formulas& formulas,
+                 const RemovedInputs& removed, SignalNames& names, WorkMeter& effort)
       : system_(system),
         circuit_(circuit),
         uniqueness_(uniqueness),
+        formulas_(formulas),
         removed_(removed),
         names_(names),
         effort_(effort),
@@ -133,10 +139,18 @@ class CircuitChecker {
     }
   }
 
+  void report_formulas() {
+    for (const Doubt& doubt : uniqueness_.doubts) {
+      if (!doubt.is_formula) continue;
+      if (!refuted_places_.contains(names_.place_of(label(doubt.wire))))
+        findings_.add_in_template(kinds::kUnconstrainedFormula, label(doubt.wire));
+    }
+  }
+
   // Later doubts can be mere effects of the first. An open output gets a finding of its own.
   void report_first_free_wire() {
     const auto first = std::ranges::find(uniqueness_.doubts, Doubt::Kind::free, &Doubt::kind);
-    if (first == uniqueness_.doubts.end() || is_optimised_) return;
+    if (first == uniqueness_.doubts.end() || first->is_formula || is_optimised_) return;
     // A hint with a range check, such as a limb of a large quotient, is more often beyond the rules than faulty.
     if (circuit_.range(first->wire).is_known()) return;
     const std::uint32_t place = names_.place_of(label(first->wire));
@@ -149,16 +163,20 @@ class CircuitChecker {
   }
 
   // Gives the program some inputs that the search has chosen, to find rules that only assert() has.
-  void try_program_on_other_inputs(base::FunctionRef<bool(const circom::Witness&)> refuses) {
+  void try_program_on_other_inputs(
+      base::FunctionRef<std::optional<std::string>(const circom::Witness&)> refusal_of) {
     if (!removed_.labels().empty()) return;
     const std::size_t count = std::size_t{system_.public_input_count} + system_.private_input_count;
     for (const unsigned style : {Search::kSmallNumbers, Search::kLargeNumbers}) {
       auto witness = evidence_.find_witness_in_style(style);
       if (!witness) continue;
       const auto inputs = witness->reveal().subspan(system_.public_output_count + 1, count);
-      if (!refuses(circom::Witness::copy_of(inputs))) continue;
-      findings_.add_at_use(kinds::kOnlyAsserted, system_.public_output_count + 1)
-          .witnesses.push_back(*std::move(witness));
+      auto refusal = refusal_of(circom::Witness::copy_of(inputs));
+      if (!refusal) continue;
+      FindingList::Group& group =
+          findings_.add_in_template(kinds::kOnlyAsserted, SignalNames::kWholeCircuit);
+      group.detail = *std::move(refusal);
+      group.witnesses.push_back(*std::move(witness));
       return;
     }
   }
@@ -206,7 +224,9 @@ class CircuitChecker {
 
  private:
   [[nodiscard]] std::uint64_t label(Wire wire) const {
-    return label_of(system_, circuit_.original_of(wire));
+    const auto calculated = formulas_.labels.find(wire);
+    return calculated != formulas_.labels.end() ? calculated->second
+                                                : label_of(system_, circuit_.original_of(wire));
   }
 
   // A loop often leaves the verdict of its first or last round unused, and uses all others.
@@ -301,6 +321,7 @@ class CircuitChecker {
   const circom::ConstraintSystem& system_;
   const NormalCircuit& circuit_;
   const Uniqueness& uniqueness_;
+  const Formulas& formulas_;
   const RemovedInputs& removed_;
   const bool is_optimised_ = simplification_of(system_) == Simplification::linear;
   SignalNames& names_;
@@ -334,27 +355,39 @@ base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job
   const auto run_again = [&](unsigned seed) {
     return run_on_random_inputs(*files.program, system, symbols, seed, effort, job);
   };
-  if (files.program != nullptr && !files.is_program_older)
-    removed.rule_out_stand_ins(runs, run_again, effort);
+  const bool has_program = files.program != nullptr && !files.is_program_older;
+  if (has_program) removed.rule_out_stand_ins(runs, run_again, effort);
 
   ZKP_CHECK(begin_step(0.1, "ranges"));
   const NormalCircuit circuit(system, job.stop);
   ZKP_CHECK(begin_step(0.25, "proof of uniqueness"));
   std::vector<Wire> stand_ins;
   for (const Wire output : removed.stand_ins()) stand_ins.push_back(circuit.term_of(output).wire);
-  const Uniqueness uniqueness = prove_unique(circuit, stand_ins, effort);
+  Uniqueness uniqueness = prove_unique(circuit, stand_ins, effort);
+  Formulas formulas;
+  if (has_program && !uniqueness.doubts.empty()) {
+    if (const auto trace = trace_polynomials(files, system, symbols, effort, job))
+      formulas = find_unassigned_formulas(*trace, system, circuit,
+                                          !stand_ins.empty() || removed.may_be_anywhere(), effort);
+    const auto is_open = [&](const Formula& formula) {
+      return !uniqueness.is_proved(formula.wire);
+    };
+    if (std::ranges::any_of(formulas.list, is_open) && effort.time_left().count() > 0)
+      uniqueness = prove_unique(circuit, stand_ins, effort, formulas.list);
+  }
 
   ZKP_CHECK(begin_step(0.4, "second witnesses"));
-  CircuitChecker checker(system, circuit, uniqueness, removed, names, effort);
+  CircuitChecker checker(system, circuit, uniqueness, formulas, removed, names, effort);
   for (ProgramRun& run : runs) ZKP_CHECK(checker.compare_with_program(run));
   runs.clear();
   checker.search_second_witnesses(files.options.is_quick);
+  checker.report_formulas();
   checker.report_first_free_wire();
   ZKP_CHECK(begin_step(0.8, "warnings"));
   checker.find_warnings(files.options.is_quick);
-  if (files.program != nullptr && !files.is_program_older) {
+  if (has_program) {
     checker.try_program_on_other_inputs([&](const circom::Witness& values) {
-      return program_refuses(*files.program, system, symbols, values, effort, job);
+      return refusal_of_program(*files.program, system, symbols, values, effort, job);
     });
   }
   ZKP_CHECK(begin_step(1, "warnings"));

@@ -48,7 +48,7 @@ void FindingList::finish(const Accepted& accepted, CircuitReport& report) && {
     const std::vector signals(group->signals.begin(), group->signals.end());
     const std::vector outputs(group->outputs.begin(), group->outputs.end());
     const std::string subject = names_.subject(signals),
-                      details = group->file + names_.list(outputs);
+                      details = group->file + group->detail + names_.list(outputs);
     std::string id = fmt::format("{}:{}", group->kind->name, subject_of_id(*group));
     if (const int number = ++uses[id]; number > 1) ++uses[id += fmt::format(":{}", number)];
     const auto reason = accepted.find(id);

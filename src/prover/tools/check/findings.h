@@ -14,6 +14,7 @@ class FindingList {
     const Kind* kind;
     std::set<std::uint64_t> signals, outputs = {};  // Both have labels.
     std::string file = {};                          // The inputs that it is about.
+    std::string detail = {};                        // A further text for the message.
     std::vector<circom::Witness> witnesses = {};
     std::size_t unused_public_count = 0;
   };

@@ -42,11 +42,9 @@ base::SecretVector<math::Uint256> values_by_label(const engine::WitnessProgram& 
 }
 
 // `values` has one for each input, in the order of the labels.
-base::Result<circom::Witness> run_on_values(const engine::WitnessProgram& program,
-                                            const circom::ConstraintSystem& system,
-                                            std::span<const circom::Symbol> symbols,
-                                            std::span<const math::Uint256> values,
-                                            WorkMeter& effort, const Job& job) {
+base::Result<circom::Inputs> inputs_with(std::span<const math::Uint256> values,
+                                         const circom::ConstraintSystem& system,
+                                         std::span<const circom::Symbol> symbols) {
   const std::size_t first = std::size_t{system.public_output_count} + 1;
   if (first + values.size() > symbols.size())
     return base::Error{base::ErrorCode::not_found, "the inputs have no names"};
@@ -58,6 +56,15 @@ base::Result<circom::Witness> run_on_values(const engine::WitnessProgram& progra
   circom::Inputs inputs;
   for (auto& [name, list] : by_name)
     inputs.push_back({std::string(name), circom::Witness(std::move(list))});
+  return inputs;
+}
+
+base::Result<circom::Witness> run_on_values(const engine::WitnessProgram& program,
+                                            const circom::ConstraintSystem& system,
+                                            std::span<const circom::Symbol> symbols,
+                                            std::span<const math::Uint256> values,
+                                            WorkMeter& effort, const Job& job) {
+  ZKP_TRY(const circom::Inputs inputs, inputs_with(values, system, symbols));
   return program.calculate(inputs, {.limits = {.time = effort.time_left()}, .stop = job.stop});
 }
 
@@ -113,11 +120,37 @@ std::optional<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& pro
   return ProgramRun{"", *std::move(witness), circom::Witness(std::move(values))};
 }
 
-bool program_refuses(const engine::WitnessProgram& program, const circom::ConstraintSystem& system,
-                     std::span<const circom::Symbol> symbols, const circom::Witness& values,
-                     WorkMeter& effort, const Job& job) {
+std::optional<explain::TracedRun> trace_polynomials(const CheckedCircuit& files,
+                                                    const circom::ConstraintSystem& system,
+                                                    std::span<const circom::Symbol> symbols,
+                                                    WorkMeter& effort, const Job& job) {
+  const auto* circom = engine::CircomProgram::of(*files.program);
+  const std::vector ones(std::size_t{system.public_input_count} + system.private_input_count,
+                         math::Uint256{1});
+  const auto made_up = inputs_with(ones, system, symbols);
+  if (circom == nullptr || (files.inputs.empty() && !made_up.ok())) return std::nullopt;
+  // A polynomial that a constraint could have takes a few operations for each of its terms.
+  const std::uint64_t terms = system.a.terms.size() + system.b.terms.size() + system.c.terms.size();
+  const auto max_origins = static_cast<explain::Origins::Id>(std::min<std::uint64_t>(
+      system.label_count + 4 * terms + (1 << 20), explain::Origins::kDefaultMaxSize));
+  auto trace =
+      explain::trace(circom->code(), files.inputs.empty() ? *made_up : files.inputs[0].inputs,
+                     {.only_polynomials = true,
+                      .stop = job.stop,
+                      .limits = {.time = effort.time_left()},
+                      .max_origins = max_origins});
+  return trace.ok() ? std::optional(*std::move(trace)) : std::nullopt;
+}
+
+std::optional<std::string> refusal_of_program(const engine::WitnessProgram& program,
+                                              const circom::ConstraintSystem& system,
+                                              std::span<const circom::Symbol> symbols,
+                                              const circom::Witness& values, WorkMeter& effort,
+                                              const Job& job) {
   const auto witness = run_on_values(program, system, symbols, values.reveal(), effort, job);
-  return !witness.ok() && witness.error().code == base::ErrorCode::failed_precondition;
+  if (witness.ok() || witness.error().code != base::ErrorCode::failed_precondition)
+    return std::nullopt;
+  return witness.error().message;
 }
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -3,6 +3,7 @@
 #include "prover/tools/check/analysis/circuit.h"
 #include "prover/tools/check/analysis/effort.h"
 #include "prover/tools/circuit_report.h"
+#include "prover/tools/explain/trace.h"
 
 namespace zkp::prover::tools::check::inline ZKP_CURVE {
 
@@ -27,10 +28,19 @@ std::optional<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& pro
                                                std::span<const circom::Symbol> symbols,
                                                unsigned seed, WorkMeter& effort, const Job& job);
 
-// Returns whether an assertion fails for the inputs with these values, in the order of their labels.
+// Records how the program calculates its signals. The inputs need not be valid for that.
+// REQUIRES: there is a program, and it fits the system, as do the symbols.
+std::optional<explain::TracedRun> trace_polynomials(const CheckedCircuit& files,
+                                                    const circom::ConstraintSystem& system,
+                                                    std::span<const circom::Symbol> symbols,
+                                                    WorkMeter& effort, const Job& job);
+
+// Returns the message of an assertion that fails for the inputs with these values, in the order of their labels.
 // REQUIRES: the symbols and the program fit the system.
-bool program_refuses(const engine::WitnessProgram& program, const circom::ConstraintSystem& system,
-                     std::span<const circom::Symbol> symbols, const circom::Witness& values,
-                     WorkMeter& effort, const Job& job);
+std::optional<std::string> refusal_of_program(const engine::WitnessProgram& program,
+                                              const circom::ConstraintSystem& system,
+                                              std::span<const circom::Symbol> symbols,
+                                              const circom::Witness& values, WorkMeter& effort,
+                                              const Job& job);
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

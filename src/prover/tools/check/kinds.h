@@ -53,10 +53,11 @@ inline constexpr Kind kMissingConstraint{
     "assert() adds no constraint. Write the rule with === or a comparator. `zkp wtns debug` shows "
     "where the program stops."};
 
-inline constexpr Kind kOnlyAsserted{"only_asserted", warning,
-                                    "The constraints accept inputs that the witness program "
-                                    "refuses. A prover with another program gets a proof for them.",
-                                    kMissingConstraint.advice};
+inline constexpr Kind kOnlyAsserted{
+    "only_asserted", warning,
+    "The constraints accept inputs that the witness program "
+    "refuses ({1}). A prover with another program gets a proof for them.",
+    kMissingConstraint.advice};
 inline constexpr Kind kFreeSignal{"free_signal", warning,
                                   "No constraint determines {0}. A prover can choose it, and so "
                                   "bypass what it should be computed from.",
@@ -65,6 +66,12 @@ inline constexpr Kind kUnprovedSignal{"free_signal", warning,
                                       "The check has found no constraint that determines {0}. If "
                                       "there is none, a prover can choose it.",
                                       kConstrainIt};
+inline constexpr Kind kUnconstrainedFormula{
+    "free_signal", warning,
+    "The witness program calculates {0} from other signals, but the check has found no constraint "
+    "that does. "
+    "A prover may be able to choose it.",
+    kConstrainIt};
 inline constexpr Kind kFreeOrStandIn{
     "free_signal", warning,
     "No constraint determines {0}. Unless circom has put it in the place of a private input, a "
@@ -108,6 +115,16 @@ inline constexpr Kind kUnusedVerdict{
     "{0} is the result of a comparison, and nothing uses it. A "
     "prover need not pass that comparison.",
     "If the comparison matters, constrain its result, for example with === 1."};
+inline constexpr Kind kUnusedResult{
+    "unused_result", warning,
+    "{0} is the result of a long calculation, such as a hash, and nothing uses it. A prover can "
+    "give it any operands.",
+    "If the result should equal a root or a commitment, constrain it with ===."};
+inline constexpr Kind kLooseBit{
+    "free_signal", warning,
+    "{0} must be a bit, but is in no other constraint. If it belongs to a range check, that checks "
+    "nothing.",
+    "Constrain the sum of the bits to equal the number, as Num2Bits does."};
 inline constexpr Kind kOptionalCheck{"optional_check", warning,
                                      "The private input {0} multiplies a check. A prover can make "
                                      "that factor 0, which switches the check off.",

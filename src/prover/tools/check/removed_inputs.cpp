@@ -55,8 +55,8 @@ void RemovedInputs::rule_out_copies(const ProgramRun& run) {
   });
 }
 
-// In a small circuit, the runs can also show that an output is in no linear relation with the other
-// outputs and the inputs. The coefficients of such a relation are the unknowns, and each run is an equation.
+// In a small circuit, the runs can also show that an output or a removed input is in no linear relation with the other
+// outputs and inputs. The coefficients of such a relation are the unknowns, and each run is an equation.
 void RemovedInputs::rule_out_stand_ins(
     std::span<const ProgramRun> runs,
     base::FunctionRef<std::optional<ProgramRun>(unsigned)> run_again, WorkMeter& effort) {
@@ -73,6 +73,8 @@ void RemovedInputs::rule_out_stand_ins(
        ++seed) {
     std::optional<ProgramRun> run = run_again(seed);
     if (!run) continue;
+    // A program from --sanity_check 0 also passes over the constraints that circom has removed.
+    if (!circom::check_satisfied(system_, *run->witness).ok()) return;
     Combination equation;
     const auto add = [&](const math::Uint256& value) {
       equation.push_back({static_cast<Wire>(equation.size() + 1), Fr::from_standard(value)});
@@ -93,6 +95,10 @@ void RemovedInputs::rule_out_stand_ins(
   }
   const Combination zeros = solve_together(std::move(equations), effort);
   for (const Term& zero : zeros) std::erase(stand_ins_, zero.wire);
+  const auto is_in_no_relation = [&](std::uint64_t label) {
+    return std::ranges::count(zeros, label, &Term::wire) > 0;
+  };
+  if (std::ranges::all_of(labels_, is_in_no_relation)) stand_ins_.clear();
 }
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

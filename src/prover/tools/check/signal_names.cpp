@@ -34,12 +34,14 @@ std::string without_numbers(std::string_view name) {
 }  // namespace
 
 std::string SignalNames::name_of(std::uint64_t label) const {
+  if (label == kWholeCircuit) return "main";
   if (label >= symbols_.size()) return fmt::format("signal {}", label);
   return std::string(symbols_[static_cast<std::size_t>(label)].name);
 }
 
 std::string SignalNames::instance_of(std::uint64_t label) const {
   if (label >= symbols_.size()) return {};
+  if (label == kWholeCircuit) return name_of(label);
   return std::string(owners_.owner_of(symbols_[static_cast<std::size_t>(label)]));
 }
 

@@ -9,6 +9,9 @@ namespace zkp::prover::tools::check {
 // The names of a circuit's signals, by their labels. Without symbols, signals have only numbers.
 class SignalNames {
  public:
+  // The label of the constant 1, which no finding is about, stands for the circuit as a whole.
+  static constexpr std::uint64_t kWholeCircuit = 0;
+
   // REQUIRES: the symbols outlive this object.
   explicit SignalNames(explain::Symbols symbols) : symbols_(symbols), owners_(symbols) {}
 

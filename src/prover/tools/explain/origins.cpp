@@ -1,6 +1,7 @@
 #include "prover/tools/explain/origins.h"
 
 #include <algorithm>
+#include <queue>
 
 namespace zkp::prover::tools::explain {
 
@@ -25,26 +26,29 @@ std::optional<Label> Origins::signal_of(Id id) const {
 }
 
 Origins::Sources Origins::nearest_signals(std::span<const Id> ids) const {
-  return collect(ids, false);
+  return collect(ids, [](Label) { return false; });
 }
 
-Origins::Sources Origins::all_signals(std::span<const Id> ids) const { return collect(ids, true); }
+Origins::Sources Origins::all_signals(std::span<const Id> ids) const {
+  return collect(ids, [](Label) { return true; });
+}
 
-// An origin refers only to older origins, so one pass from the newest to the oldest is enough.
-Origins::Sources Origins::collect(std::span<const Id> ids, bool passes_signals) const {
+// An origin refers only to older origins, so each is visited once if the newest comes first.
+Origins::Sources Origins::collect(std::span<const Id> ids,
+                                  base::FunctionRef<bool(Label)> passes) const {
   std::vector<Label> labels;
-  std::vector<bool> is_reached(nodes_.size());
-  for (const Id id : ids) is_reached[id] = true;
-  for (Id id = size() - 1; id > kUnknown; --id) {
-    if (!is_reached[id]) continue;
+  std::priority_queue<Id> waiting(ids.begin(), ids.end());
+  while (!waiting.empty() && waiting.top() > kUnknown) {
+    const Id id = waiting.top();
+    while (!waiting.empty() && waiting.top() == id) waiting.pop();
     const auto label = signal_of(id);
     if (label) labels.push_back(*label);
-    if (!label) is_reached[nodes_[id].second] = true;
-    if (!label || passes_signals) is_reached[nodes_[id].first] = true;
+    if (!label) waiting.push(nodes_[id].second);
+    if (!label || passes(*label)) waiting.push(nodes_[id].first);
   }
   std::ranges::sort(labels);
   labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
-  return {std::move(labels), !is_reached[kUnknown]};
+  return {std::move(labels), waiting.empty() || waiting.top() == kNone};
 }
 
 }  // namespace zkp::prover::tools::explain

@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include "base/function_ref.h"
 #include "prover/tools/explain/names.h"
 
 namespace zkp::prover::tools::explain {
@@ -15,12 +16,14 @@ class Origins {
  public:
   using Id = std::uint32_t;
   static constexpr Id kNone = 0;  // Constants have this origin.
+  // The origin of a value that the graph does not describe, for example because it was full.
+  static constexpr Id kUnknown = 1;
   // An origin takes 8 bytes, so this many take 1 GiB.
   static constexpr Id kDefaultMaxSize = 1 << 27;
 
   struct Sources {
     std::vector<Label> labels;  // The labels are sorted.
-    bool is_complete = true;  // The flag is false if the graph was too full to record all sources.
+    bool is_complete = true;    // The flag is false if kUnknown is among the sources.
   };
 
   // Once the graph has `max_size` origins, join() adds no more, and Sources can be incomplete.
@@ -37,15 +40,18 @@ class Origins {
   [[nodiscard]] Sources nearest_signals(std::span<const Id> ids) const;
   // Returns the nearest signals, and all signals from which those were calculated.
   [[nodiscard]] Sources all_signals(std::span<const Id> ids) const;
+  // Works like nearest_signals(), but goes on to the sources of each signal that it `passes`.
+  [[nodiscard]] Sources collect(std::span<const Id> ids,
+                                base::FunctionRef<bool(Label)> passes) const;
+  // REQUIRES: signal_of(id) has a value.
+  [[nodiscard]] Id source_of_signal(Id id) const { return nodes_[id].first; }
 
  private:
-  static constexpr Id kUnknown = 1;  // The origin of a union for which the graph had no room.
   static constexpr std::uint32_t kSignalBit = 0x80000000;
   struct Node {
     Id first = kNone;
     std::uint32_t second = kNone;  // Either an origin, or kSignalBit combined with a label.
   };
-  [[nodiscard]] Sources collect(std::span<const Id> ids, bool passes_signals) const;
 
   Id max_size_;
   std::deque<Node> nodes_{2};  // A vector would need three times its size while it grows.

@@ -95,6 +95,12 @@ const char* comparison_sign(FieldOperator op) {
   }
 }
 
+bool is_polynomial(FieldOperator op, bool is_right_constant) {
+  using enum FieldOperator;
+  return op == add || op == subtract || op == multiply || op == negate ||
+         (is_right_constant && (op == divide || op == power));
+}
+
 template <class T>
 T load_or_zero(base::ByteView memory, std::uint64_t address) {
   return address + sizeof(T) <= memory.size() ? base::load_le<T>(memory.data() + address) : T{};
@@ -127,6 +133,7 @@ class Tracer final : public circom::witness::Observer {
   }
 
   TracedRun& result() { return trace_; }
+  [[nodiscard]] bool has_failed() const { return has_failed_; }
 
   void enter(std::uint32_t function, std::uint32_t first_argument, const Instruction* return_to,
              base::ByteView memory) override {
@@ -155,7 +162,7 @@ class Tracer final : public circom::witness::Observer {
 
   const Instruction* step(const Instruction& i, const std::array<std::uint32_t, 3>& operands,
                           base::ByteView memory) override {
-    if (frames_.empty() || (trace_.stop && ++steps_after_stop_ > kMaxStepsAfterStop)) {
+    if (frames_.empty() || (has_failed_ && ++steps_after_stop_ > kMaxStepsAfterStop)) {
       return &kEndOfTrace;
     }
     switch (i.kind) {
@@ -171,7 +178,7 @@ class Tracer final : public circom::witness::Observer {
         test(i, operands[0], memory);
         break;
       case Kind::field_to_integer:
-        use_as_index(i, origin_at(operands[0]));
+        use_as_index(i, beyond_polynomials(origin_at(operands[0])));
         break;
       case Kind::call_import:
         return call_import(i, operands, memory);
@@ -243,7 +250,15 @@ class Tracer final : public circom::witness::Observer {
 
   // After the stop, no unions are needed: it only matters whether a value comes from a signal.
   // Since kNone is 0, the maximum is kNone only if both origins are.
-  Id join(Id a, Id b) { return trace_.stop ? std::max(a, b) : trace_.origins.join(a, b); }
+  Id join(Id a, Id b) {
+    if (options_.only_polynomials && (a == Origins::kUnknown || b == Origins::kUnknown))
+      return Origins::kUnknown;
+    return trace_.stop ? std::max(a, b) : trace_.origins.join(a, b);
+  }
+  // Returns the origin of what a comparison, a bit operation or the like makes of a value.
+  [[nodiscard]] Id beyond_polynomials(Id id) const {
+    return options_.only_polynomials && id != Origins::kNone ? Origins::kUnknown : id;
+  }
 
   Shadow& shadow_at(std::uint32_t address) {
     const std::size_t slot = address / Element::kBytes;
@@ -395,7 +410,8 @@ class Tracer final : public circom::witness::Observer {
       last_.left = load_or_zero<Element>(memory, operands[1]);
       last_.right = load_or_zero<Element>(memory, operands[2]);
     }
-    const Id both = join(origin_at(operands[1]), right);
+    Id both = join(origin_at(operands[1]), right);
+    if (!is_polynomial(op, right == Origins::kNone)) both = beyond_polynomials(both);
     write(operands[0], join(both, context) | kCalculated);
     return nullptr;
   }
@@ -403,7 +419,7 @@ class Tracer final : public circom::witness::Observer {
   void copy(const Instruction& i, std::uint32_t to, std::uint32_t from, std::uint32_t count,
             base::ByteView memory) {
     if (std::max(to, from) + std::uint64_t{count} * Element::kBytes > memory.size()) return;
-    if (trace_.stop && count > 1) steps_after_stop_ += count - 1;
+    if (has_failed_ && count > 1) steps_after_stop_ += count - 1;
     last_.op = FieldOperator::add;  // The latest operation is no longer a comparison.
     if (is_fixed(i, 0)) {
       scopes_.back().bases[i.registers[0]] = to - static_cast<std::uint32_t>(i.offsets[0]);
@@ -418,7 +434,7 @@ class Tracer final : public circom::witness::Observer {
   // Handles a test of whether the element at `address` is true, and records which instructions
   // depend on the outcome.
   void test(const Instruction& i, std::uint32_t address, base::ByteView memory) {
-    const Id condition = join(origin_at(address), condition_at(&i));
+    const Id condition = join(beyond_polynomials(origin_at(address)), condition_at(&i));
     last_test_ = &i;
     tested_address_ = address;
     tested_origin_ = condition;
@@ -456,7 +472,7 @@ class Tracer final : public circom::witness::Observer {
     if (report.import != &i) return nullptr;  // The error is not a failed assertion.
     stop(failed_test(), report.line, memory);
     const bool continues =
-        options_.finds_later_copies && frames_.back().call.instance && is_branch(last_test_[1]);
+        passes_failures() && frames_.back().call.instance && is_branch(last_test_[1]);
     return continues ? target_of(last_test_[1]) : &kEndOfTrace;
   }
 
@@ -476,7 +492,11 @@ class Tracer final : public circom::witness::Observer {
       failed.file = file_and_line.substr(0, colon);
     }
     stop(std::move(failed), line, memory);
-    return options_.finds_later_copies ? &i + 1 : &kEndOfTrace;
+    return passes_failures() ? &i + 1 : &kEndOfTrace;
+  }
+
+  [[nodiscard]] bool passes_failures() const {
+    return options_.finds_later_copies || options_.only_polynomials;
   }
 
   [[nodiscard]] Stop failed_test() const {
@@ -490,7 +510,7 @@ class Tracer final : public circom::witness::Observer {
 
   // Records the failure, unless there was an earlier one.
   void stop(Stop failed, std::uint32_t line, base::ByteView memory) {
-    if (trace_.stop) return;
+    if (std::exchange(has_failed_, true) || options_.only_polynomials) return;
     for (std::size_t i = 0; i < frames_.size(); ++i) {
       ActiveCall call = frames_[i].call;
       // circom 0.5 does not name its functions, and most of them belong to its runtime.
@@ -534,6 +554,7 @@ class Tracer final : public circom::witness::Observer {
   std::uint32_t tested_address_ = 0;
   Id tested_origin_ = Origins::kNone;
   circom::witness::FailedChecks failed_checks_;
+  bool has_failed_ = false;
   std::uint64_t steps_after_stop_ = 0, skipped_elements_ = 0;
 };
 
@@ -548,7 +569,7 @@ base::Result<TracedRun> trace(const circom::witness::Program& program, const cir
   Tracer tracer(program.image(), options);
   base::Status status = circom::witness::observe(
       program, inputs, {.limits = options.limits, .stop = options.stop}, tracer);
-  if (!status.ok() && (!tracer.result().stop || options.stop.stop_requested())) {
+  if (!status.ok() && (!tracer.has_failed() || options.stop.stop_requested())) {
     return std::move(status).error();
   }
   return std::move(tracer.result());

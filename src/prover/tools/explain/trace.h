@@ -51,6 +51,9 @@ struct TraceOptions {
   // Whether to continue after a failed assertion, to learn which later signals are copies of
   // assigned ones. circom often gives the wire to such a copy instead of the original.
   bool finds_later_copies = false;
+  // Whether to record only sums and products of signals. Each other calculation has the origin
+  // kUnknown. Such a trace goes as far past failures as it can, and has no Stop.
+  bool only_polynomials = false;
   std::stop_token stop = {};  // The token cancels the trace. It is unrelated to Stop.
   circom::Limits limits = {};
   Origins::Id max_origins = Origins::kDefaultMaxSize;  // The size limit of TracedRun::origins.

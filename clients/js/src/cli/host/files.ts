@@ -8,6 +8,7 @@ import { fromDrive } from "./paths.js";
 
 const isWindows = process.platform === "win32";
 const local = (path: string): string => (isWindows ? fromDrive(path) : path);
+const withSlashes = (path: string): string => (isWindows ? path.replaceAll("\\", "/") : path);
 const [open, read, write] = [promisify(fs.open), promisify(fs.read), promisify(fs.write)];
 
 interface OpenFile {
@@ -20,6 +21,7 @@ interface OpenFile {
 
 // Lower numbers are the file descriptors that the process has inherited.
 const handles = new Handles<OpenFile>(2 ** 20);
+const folders = new Handles<fs.Dir>();
 const getFile = (handle: number): OpenFile => handles.get(handle) ?? { fd: handle, users: Infinity };
 
 const standardStream = (fd: number) => (fd === 1 ? process.stdout : fd === 2 ? process.stderr : undefined);
@@ -34,8 +36,8 @@ function writeOutput(stream: NodeJS.WriteStream, bytes: Buffer): Promise<number>
   });
 }
 
-function store({ mode, size, dev, ino }: fs.BigIntStats, status: Buffer): void {
-  [mode, size, dev, ino].forEach((value, index) => status.writeBigUInt64LE(BigInt.asUintN(64, value), 8 * index));
+function store({ mode, size, dev, ino, mtimeNs }: fs.BigIntStats, status: Buffer): void {
+  [mode, size, dev, ino, mtimeNs].forEach((value, index) => status.writeBigUInt64LE(BigInt.asUintN(64, value), 8 * index));
 }
 
 // These files are removed if a signal ends the command. On Linux, the native zkp writes to unnamed files instead.
@@ -106,10 +108,13 @@ export const files = {
     unfinished.delete(path);
   },
 
-  readlink(path: string, buffer: Buffer): number {
-    const target = fs.readlinkSync(local(path));
-    return buffer.write(isWindows ? target.replaceAll("\\", "/") : target);
-  },
+  readlink: (path: string, buffer: Buffer) => buffer.write(withSlashes(fs.readlinkSync(local(path)))),
+  realpath: (path: string, buffer: Buffer) => buffer.write(withSlashes(fs.realpathSync.native(local(path)))),
+
+  mkdir: (path: string, mode: number) => void fs.mkdirSync(local(path), mode),
+  openFolder: (path: string) => folders.add(fs.opendirSync(local(path))),
+  nextName: (folder: number, buffer: Buffer) => buffer.write(folders.get(folder)!.readSync()?.name ?? ""),
+  closeFolder: (folder: number) => folders.take(folder)!.closeSync(),
 
   columns(handle: number): number {
     const output = standardStream(getFile(handle).fd);

@@ -19,6 +19,10 @@ class DataFlow {
   [[nodiscard]] bool is_verdict(Wire wire) const { return (marks_[wire] & kVerdict) != 0; }
   // Returns whether a row has it that does not belong to its own calculation.
   [[nodiscard]] bool is_used(Wire wire) const { return (marks_[wire] & kUsed) != 0; }
+  // Returns whether it ends a long chain of products that reach neither a check nor an output.
+  [[nodiscard]] bool ends_long_waste(Wire wire) const {
+    return waste_depths_[wire] >= kMinDepthOfLongCalculation;
+  }
 
  private:
   enum Mark : std::uint8_t { kOutput = 1, kCheck = 2, kVerdict = 4, kUsed = 8 };
@@ -26,9 +30,10 @@ class DataFlow {
 
   void classify_rows(const NormalCircuit& circuit, const Uniqueness& uniqueness);
   void mark_verdicts(const NormalCircuit& circuit, const Uniqueness& uniqueness);
+  void measure_waste(const NormalCircuit& circuit, const Uniqueness& uniqueness);
 
   std::vector<bool> only_derives_;
-  std::vector<std::uint8_t> marks_, hash_distances_;
+  std::vector<std::uint8_t> marks_, hash_distances_, waste_depths_;
 };
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

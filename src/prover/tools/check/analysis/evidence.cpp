@@ -57,8 +57,13 @@ bool WitnessCollector::has_open_outputs() const {
   return std::ranges::any_of(caused_, [](std::uint32_t count) { return count > 0; });
 }
 
+bool WitnessCollector::is_half_test(const Doubt& doubt) const {
+  return doubt.kind == Doubt::Kind::quotient && circuit_.row(doubt.row).c.empty();
+}
+
 bool WitnessCollector::is_flag(const Doubt& doubt) const {
-  return doubt.kind != Doubt::Kind::digits && circuit_.has_bit_row(doubt.wire);
+  return is_half_test(doubt) ||
+         (doubt.kind != Doubt::Kind::digits && circuit_.has_bit_row(doubt.wire));
 }
 
 bool WitnessCollector::has_open_flags() const {
@@ -84,7 +89,7 @@ bool WitnessCollector::record(std::span<const Fr> first, bool is_valid,
   const auto differs = [&](Wire wire) { return first[wire] != variant.values[wire]; };
   if (!variant.values.empty() && std::ranges::any_of(uniqueness_.stand_ins, differs))
     return !may_go_on();
-  if (doubt.kind == Doubt::Kind::free || (is_whole && is_flag(doubt))) {
+  if (doubt.kind == Doubt::Kind::free || is_half_test(doubt) || (is_whole && is_flag(doubt))) {
     LooseWire& loose = loose_.try_emplace(place, doubt.wire, false).first->second;
     loose.has_second_witness = loose.has_second_witness || is_whole;
   }

@@ -57,6 +57,8 @@ class WitnessCollector {
   [[nodiscard]] std::size_t index_of(const Doubt& doubt) const;
   [[nodiscard]] bool is_wanted(const Doubt& doubt) const;
   [[nodiscard]] bool has_open_outputs() const;
+  // x * y = 0 alone is half of a test for zero, and leaves y free whenever x is 0.
+  [[nodiscard]] bool is_half_test(const Doubt& doubt) const;
   // A flag is a bit that may be free only for some inputs, as in one side of an OR.
   [[nodiscard]] bool is_flag(const Doubt& doubt) const;
   [[nodiscard]] bool has_open_flags() const;

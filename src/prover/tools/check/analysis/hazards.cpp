@@ -41,11 +41,7 @@ class HazardFinder {
       }
     }
     for (const Doubt& doubt : uniqueness_.doubts) check_alias(doubt);
-    for (Wire wire = 0; wire < circuit_.wire_count(); ++wire) {
-      if (flow_.is_verdict(wire) && !flow_.is_used(wire) && !circuit_.range(wire).is_point() &&
-          !circuit_.is_input(wire))
-        add(unused_verdict, wire);
-    }
+    for (Wire wire = 1; wire < circuit_.wire_count(); ++wire) check_dead_end(wire);
     return std::move(hazards_);
   }
 
@@ -105,6 +101,13 @@ class HazardFinder {
         circuit_.range(input).is_point())
       return;
     if (!circuit_.is_public(input) || circuit_.rows_of(input).empty()) add(unused_input, input);
+  }
+
+  void check_dead_end(Wire wire) {
+    if (flow_.is_used(wire) || circuit_.is_input(wire) || circuit_.range(wire).is_point()) return;
+    if (flow_.is_verdict(wire)) add(unused_verdict, wire);
+    if (flow_.ends_long_waste(wire)) add(unused_result, wire);
+    if (circuit_.has_bit_row(wire) && circuit_.rows_of(wire).size() == 1) add(loose_bit, wire);
   }
 
   // Finds a private input that multiplies a value which must be 0, and that nothing else ties down.

@@ -15,6 +15,8 @@ struct Hazard {
     overlapping_values,
     aliased_bits,
     unused_verdict,
+    unused_result,
+    loose_bit,
     optional_check,
   };
   Kind kind;

@@ -3,12 +3,6 @@
 #include "prover/tools/check/analysis/divisors.h"
 
 namespace zkp::prover::tools::check::inline ZKP_CURVE {
-namespace {
-
-// The constraints that check a hint come within a few products of it. A hash has dozens.
-constexpr unsigned kMinDepthOfLongCalculation = 16;
-
-}  // namespace
 
 Search::Search(const NormalCircuit& circuit, const Uniqueness& uniqueness, WorkMeter& effort)
     : circuit_(circuit),

@@ -5,6 +5,7 @@
 #include <climits>
 #include <ranges>
 
+#include "prover/tools/check/analysis/assignments.h"
 #include "prover/tools/check/analysis/comparison.h"
 #include "prover/tools/check/analysis/divisors.h"
 #include "prover/tools/check/analysis/rules.h"
@@ -12,86 +13,16 @@
 namespace zkp::prover::tools::check::inline ZKP_CURVE {
 namespace {
 
-// Guesses which wires were assigned with <==. circom gives the target of an assignment the
-// coefficient -1 on the right side. A row with several such wires takes the one that no other claims.
-class Assignments {
- public:
-  explicit Assignments(const NormalCircuit& circuit)
-      : circuit_(circuit), targets_(circuit.row_count(), kNone), claims_(circuit.wire_count()) {
-    std::vector<Row> waiting, ambiguous;
-    for (Row row = 0; row < circuit.row_count(); ++row) {
-      const std::vector<Wire> wires = candidates(row);
-      if (wires.size() == 1) claim(row, wires[0]);
-      if (wires.size() > 1) ambiguous.push_back(row);
-    }
-    for (waiting = ambiguous; !waiting.empty();) {
-      const Row row = waiting.back();
-      waiting.pop_back();
-      if (targets_[row] != kNone || circuit.wires_of(row).size() > kMaxWiresOfAmbiguousRow)
-        continue;
-      const std::vector<Wire> wires = candidates(row, true);
-      if (wires.size() != 1) continue;
-      claim(row, wires[0]);
-      waiting.insert(waiting.end(), circuit.some_rows_of(wires[0]).begin(),
-                     circuit.some_rows_of(wires[0]).end());
-    }
-    for (const Row row : ambiguous) {
-      if (targets_[row] != kNone) continue;
-      if (const auto wires = candidates(row, true); !wires.empty()) claim(row, wires.back());
-    }
-    for (Wire wire = 0; wire < circuit.wire_count(); ++wire)
-      is_sure_.push_back(is_assigned(wire) && has_sure_assignment(wire));
-  }
-
-  [[nodiscard]] bool is_assigned(Wire wire) const { return claims_[wire] > 0; }
-  // A row with an unassigned factor more likely checks that factor than assigns its target.
-  [[nodiscard]] bool is_surely_assigned(Wire wire) const { return is_sure_[wire]; }
-  // Returns whether the row is the only one that assigns its target. Other rows check something.
-  [[nodiscard]] bool assigns(Row row) const {
-    return targets_[row] != kNone && claims_[targets_[row]] == 1;
-  }
-
- private:
-  static constexpr std::size_t kMaxWiresOfAmbiguousRow = 64;
-
-  [[nodiscard]] std::vector<Wire> candidates(Row index, bool only_unclaimed = false) const {
-    const auto [a, b, c] = circuit_.row(index);
-    std::vector<Wire> wires;
-    for (const auto& [wire, coefficient] : without_constant(c)) {
-      if (coefficient == -Fr::one() && !circuit_.is_input(wire) && !circuit_.has_bit_row(wire) &&
-          !has_wire(a, wire) && !has_wire(b, wire) && !(only_unclaimed && is_assigned(wire)))
-        wires.push_back(wire);
-    }
-    return wires;
-  }
-  [[nodiscard]] bool has_sure_assignment(Wire wire) const {
-    const auto is_hint = [&](const Term& term) {
-      return term.wire != 0 && !is_assigned(term.wire) && !circuit_.is_input(term.wire) &&
-             !circuit_.has_bit_row(term.wire);
-    };
-    return std::ranges::any_of(circuit_.some_rows_of(wire), [&](Row index) {
-      const RowTerms row = circuit_.row(index);
-      const auto is_only_hint = [&](Terms factor) {
-        return factor.size() == 1 && is_hint(factor[0]);
-      };
-      return targets_[index] == wire && !is_only_hint(row.a) && !is_only_hint(row.b);
-    });
-  }
-  void claim(Row row, Wire wire) {
-    targets_[row] = wire;
-    claims_[wire] = claims_[wire] == 0 ? 1 : 2;
-  }
-
-  const NormalCircuit& circuit_;
-  std::vector<Wire> targets_;
-  std::vector<std::uint8_t> claims_;
-  std::vector<bool> is_sure_;
-};
-
 class Doubter {
  public:
-  Doubter(const NormalCircuit& circuit, const Agenda& agenda, const Rules& rules)
-      : circuit_(circuit), agenda_(agenda), rules_(rules), assignments_(circuit) {
+  Doubter(const NormalCircuit& circuit, const Agenda& agenda, const Rules& rules,
+          std::span<const Wire> stand_ins, std::span<const Formula> formulas)
+      : circuit_(circuit),
+        agenda_(agenda),
+        rules_(rules),
+        assignments_(circuit),
+        stand_ins_(stand_ins),
+        formulas_(formulas) {
     for (Wire wire = 0; wire < circuit.wire_count(); ++wire) {
       if (!agenda.is_settled(wire) && !is_needless(wire))
         suspects_.emplace_back(rank_of(wire), wire);
@@ -99,10 +30,16 @@ class Doubter {
     std::ranges::sort(suspects_, std::greater());
   }
 
-  [[nodiscard]] bool is_assigned(Wire wire) const { return assignments_.is_assigned(wire); }
-
-  // A row at the front of the proof comes first, because all that it needs has been settled.
+  // A formula or a row at the front of the proof comes first, because all that it needs has been settled.
   std::optional<Doubt> next(WorkMeter& effort) {
+    const auto is_settled = [&](Wire wire) { return agenda_.is_settled(wire); };
+    while (!formulas_.empty() && is_settled(formulas_[0].wire)) formulas_ = formulas_.subspan(1);
+    if (!formulas_.empty() && std::ranges::all_of(formulas_[0].sources, is_settled))
+      return Doubt{.kind = Doubt::Kind::free, .wire = formulas_[0].wire, .is_formula = true};
+    for (; !stand_ins_.empty(); stand_ins_ = stand_ins_.subspan(1)) {
+      if (!is_settled(stand_ins_[0]) && !is_assigned(stand_ins_[0]))
+        return Doubt{Doubt::Kind::stand_in, stand_ins_[0]};
+    }
     while (seen_rows_ < rules_.stuck_rows().size()) {
       if (const auto doubt = doubt_in(rules_.stuck_rows()[seen_rows_++])) return doubt;
     }
@@ -120,6 +57,7 @@ class Doubter {
   }
 
  private:
+  [[nodiscard]] bool is_assigned(Wire wire) const { return assignments_.is_assigned(wire); }
   // Nothing follows from a wire whose only row has no other open wire, such as an unused quotient.
   [[nodiscard]] bool is_worth_a_doubt(Wire wire) const {
     const auto rows = circuit_.rows_of(wire);
@@ -210,6 +148,8 @@ class Doubter {
   const Agenda& agenda_;
   const Rules& rules_;
   const Assignments assignments_;
+  std::span<const Wire> stand_ins_;
+  std::span<const Formula> formulas_;           // These two have the wires that may still be open.
   std::vector<std::pair<int, Wire>> suspects_;  // With their ranks. The likeliest comes last.
   std::size_t seen_rows_ = 0;
 };
@@ -249,7 +189,7 @@ Wire result_of_zero_test(const NormalCircuit& circuit, Row index) {
 }
 
 Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stand_ins,
-                        WorkMeter& effort) {
+                        WorkMeter& effort, std::span<const Formula> formulas) {
   Agenda agenda(circuit);
   Rules rules(circuit, agenda, effort);
   for (Wire wire = 1; wire < circuit.wire_count(); ++wire) {
@@ -266,20 +206,13 @@ Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stan
   };
   for (const Wire wire : propagate()) result.causes[wire] = Uniqueness::kProved;
 
-  const auto assume = [&](const Doubt& doubt) {
-    result.doubts.push_back(doubt);
-    agenda.settle(doubt.wire);
-    pass_on_causes(circuit, propagate(), result);
-  };
-  Doubter doubter(circuit, agenda, rules);
-  for (const Wire wire : stand_ins) {
-    if (!agenda.is_settled(wire) && !doubter.is_assigned(wire))
-      assume({Doubt::Kind::stand_in, wire});
-  }
+  Doubter doubter(circuit, agenda, rules, stand_ins, formulas);
   while (!effort.is_over()) {
     const auto doubt = doubter.next(effort);
     if (!doubt) break;
-    assume(*doubt);
+    result.doubts.push_back(*doubt);
+    agenda.settle(doubt->wire);
+    pass_on_causes(circuit, propagate(), result);
   }
   for (Wire wire = 0; wire < circuit.wire_count(); ++wire) {
     if (!agenda.is_settled(wire)) result.order.push_back(wire);

@@ -5,6 +5,9 @@
 
 namespace zkp::prover::tools::check::inline ZKP_CURVE {
 
+// The constraints that check a hint come within a few products of it. A hash has dozens in a row.
+inline constexpr unsigned kMinDepthOfLongCalculation = 16;
+
 // A wire at which the proof has stopped. The analysis goes on as if the wire were determined, so
 // that the wires which merely depend on it get no doubt of their own.
 struct Doubt {
@@ -17,7 +20,15 @@ struct Doubt {
   };
   Kind kind;
   Wire wire;
-  Row row = kNone;  // The row in which the proof has stopped, if there is one.
+  Row row = kNone;          // The row in which the proof has stopped, if there is one.
+  bool is_formula = false;  // It is a Formula that does not follow from its sources.
+};
+
+// A wire that the witness program calculates from other wires, with sums and products only. A
+// constraint could do the same, so the wire should be determined as soon as its sources are.
+struct Formula {
+  Wire wire;
+  std::vector<Wire> sources;
 };
 
 // What the inputs determine, and how the wires follow from each other.
@@ -34,9 +45,10 @@ struct Uniqueness {
   [[nodiscard]] bool is_proved(Wire wire) const { return causes[wire] == kProved; }
 };
 
-// `stand_ins` are outputs that the compiler may have put in the place of private inputs.
+// `stand_ins` are outputs that the compiler may have put in the place of private inputs. The
+// formulas only help to choose the doubts. Each must come after those from which it is calculated.
 Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stand_ins,
-                        WorkMeter& effort);
+                        WorkMeter& effort, std::span<const Formula> formulas = {});
 
 // Returns the result of a test for zero if the row is tested * inverse = 1 - result, and another is
 // tested * result = 0. Otherwise returns kNone.
