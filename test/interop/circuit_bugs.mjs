@@ -236,6 +236,38 @@ export const bugs = {
     public: "commitment",
     finds: ["unused_result:main.hash"],
   },
+  copied_result: {
+    body: `signal input a, b, c;
+      signal product <== a * b;
+      signal total <-- product; // faulty
+      signal total <== product; // repaired
+      total === 35;
+      signal output y <== a * c + b;`,
+    finds: ["only_asserted:main.total", "only_asserted:main"],
+  },
+  asserted_hint: {
+    body: `signal input from, to;
+      _ <== Num2Bits(32)(from); _ <== Num2Bits(32)(to);
+      signal isLater <-- to > from; // faulty
+      signal isLater <== LessThan(32)([from, to]); // repaired
+      isLater === 1;
+      signal output y <== from * to;`,
+    finds: ["only_asserted:main.isLater", "only_asserted:main"],
+  },
+  nonzero_hash: {
+    templates: scramble,
+    body: `signal input a, b;
+      signal isZero <== IsZero()(Scramble(2)([a, b]));
+      isZero === 0; // repaired`,
+    finds: ["unused_verdict:main.isZero", "unused_input:main.a", "unused_input:main.b"],
+  },
+  packed_flag: {
+    body: `signal input nonce, reveals, chain, epoch;
+      _ <== Num2Bits(8)(nonce); _ <== Num2Bits(8)(chain); _ <== Num2Bits(8)(epoch);
+      reveals * (reveals - 1) === 0; // repaired
+      signal output control <== reveals * nonce + 256 * reveals + 512 * chain + 2 ** 17 * epoch;`,
+    finds: ["overlapping_values:main.reveals"],
+  },
   swap: {
     body: `signal input left, right, swaps;
       swaps * (swaps - 1) === 0; // repaired

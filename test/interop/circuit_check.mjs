@@ -4,6 +4,7 @@
 import { strict as assert } from "node:assert";
 import { existsSync, readdirSync, readFileSync, statSync, utimesSync } from "node:fs";
 import * as snarkjs from "snarkjs";
+import { sectionsOf, toBytes, withSections } from "../harness/files.mjs";
 import { bugs, sourceOf } from "./circuit_bugs.mjs";
 import { check, compileText, file, readJson, runChecks, saved, zkp, zkpOk, zkpRefuses } from "./tools.mjs";
 
@@ -38,7 +39,7 @@ async function checkBug(name) {
   assert.equal(checked(r1cs, "--strict").passed, false);
   for (const finding of report.findings) {
     await assertEvidence(r1cs, finding);
-    if (!/^(unused|free)_/.test(finding.kind)) assert.ok(finding.witnesses.length > 0, `${finding.id} has no example`);
+    if (!/^(unused_|free_|only_asserted:main\.)/.test(finding.id)) assert.ok(finding.witnesses.length > 0, `${finding.id} has no example`);
   }
   if (name.startsWith("pool_") && name !== "pool_step") return; // The three have one repaired version.
   const repaired = checked(compiled(name, "repaired", "--O1").r1cs, "--strict");
@@ -96,6 +97,34 @@ function checkTimeLimit() {
   const words = [compileText("endless", sourceOf({ body }), "--O1").r1cs, "--inputs", saved("x.json", { x: 1 }), "--time-limit", "1"];
   const [plain, strict] = [checked(...words), checked(...words, "--strict")];
   assert.deepEqual([plain.timed_out, plain.passed, strict.passed], [true, true, false]);
+}
+
+function checkHintThatLoopsOnOtherInputs() {
+  const body = `signal input x, base; var rest = x; var count = 0;
+    while (rest >= base) { rest = rest \\ base; count++; }
+    signal output digits <-- count; signal output y <== x * base;`;
+  const report = checked(compileText("loop", sourceOf({ body }), "--O1").r1cs);
+  assert.deepEqual([report.timed_out, report.ids], [false, ["not_unique:main.digits"]]);
+}
+
+// circom 0.5 writes the header first, and numbers signals as they are declared.
+function checkLabelsOfOldCompiler() {
+  const body = "signal input y; signal output bad <-- y; signal output good <== y * y; bad * bad === good;";
+  const sections = sectionsOf(readFileSync(compileText("new", sourceOf({ body, public: "y" }), "--O1").r1cs));
+  const labels = Buffer.concat([0, 2, 3, 1].map((label) => toBytes(label, 8)));
+  const r1cs = saved(
+    "old.r1cs",
+    withSections("r1cs", 1, [
+      [1, sections.get(1)],
+      [2, sections.get(2)],
+      [3, labels],
+    ]),
+  );
+  saved("old.sym", "1,3,0,main.y\n2,1,0,main.bad\n3,2,0,main.good\n");
+  assert.deepEqual(checked(r1cs).outputs, [
+    { name: "main.bad", verdict: "not_unique" },
+    { name: "main.good", verdict: "proved_unique" },
+  ]);
 }
 
 function checkOtherCompilations() {
@@ -170,6 +199,19 @@ function checkPlacesAndOldEvidence() {
   assert.deepEqual(readdirSync(file("evidence")), ["own.wtns"]);
 }
 
+function checkLinesOfCopiesAndAssertions() {
+  const templates = `template Inner() { signal input in; signal square <== in * in;
+    signal output out <-- square; }`;
+  const body = `signal input a;
+    assert(a < 1000);
+    signal output y <== Inner()(a);`;
+  const source = sourceOf({ templates, body });
+  const { findings } = checked(compileText("lines", source, "--O1").r1cs, "--inputs", saved("x.json", { a: 1000 }));
+  const lineOf = (kind) => source.split("\n")[findings.find((finding) => finding.kind === kind).source.line - 1];
+  assert.match(lineOf("not_unique"), /out <-- square/);
+  for (const kind of ["missing_constraint", "only_asserted"]) assert.match(lineOf(kind), /assert/);
+}
+
 function checkFilesBeside() {
   const alone = saved("alone.r1cs", readFileSync(faulty("quotient")));
   assert.deepEqual(checked(alone).ids, ["not_unique:1"]);
@@ -208,8 +250,11 @@ await runChecks("circuit_check", async () => {
   await check("r1cs check: accepted findings, and SARIF", checkAcceptedFindings);
   await check("r1cs check: an accepted finding does not cover a new instance", checkNewInstanceOfAcceptedFinding);
   await check("r1cs check: lines of the circuit's own source, and no evidence of an earlier check", checkPlacesAndOldEvidence);
+  await check("r1cs check: the line of a <-- behind copies, and of a failed assertion", checkLinesOfCopiesAndAssertions);
   await check("r1cs check: missing and stale files beside the .r1cs", checkFilesBeside);
   await check("audit, setup and ceremony init check the circuit", checkOtherCommands);
   await check("r1cs check: an optimiser makes no sound assignment look like a <--", checkFormulasAfterOptimiser);
+  await check("r1cs check: a hint that loops on made-up inputs hides no error", checkHintThatLoopsOnOtherInputs);
+  await check("r1cs check: the labels of circom 0.5", checkLabelsOfOldCompiler);
   await check("r1cs check: --O0, --O2 and BLS12-381", checkOtherCompilations);
 });

@@ -2,6 +2,7 @@
 
 #include <chrono>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -38,6 +39,12 @@ struct CheckedCircuit {
   SearchLimits options = {};
 };
 
+// A line at which the witness program has stopped.
+struct FailedLine {
+  std::string definition;  // The name of its template or function.
+  std::uint32_t line = 0;
+};
+
 struct CircuitFinding {
   // An error is a fault that the witnesses prove. A warning is a pattern that is often one.
   enum class Severity : std::uint8_t { error, warning, undecided };
@@ -49,6 +56,9 @@ struct CircuitFinding {
   std::string message, advice;   // Each is one line, and has no private values.
   // An example, or pairs with the same inputs. All but that of `rejected_witness` satisfy the constraints.
   std::vector<circom::Witness> witnesses = {};
+  // These two help to find the line of the source.
+  std::vector<std::string> copied_signals = {};
+  std::optional<FailedLine> failed_line = {};
   std::string accepted_because = {};
   bool is_unused_public_signal =
       false;  // Whether each of its signals is public, and in no constraint.

@@ -1,4 +1,6 @@
 // The command `zkp r1cs check`, which looks for faults in a circuit.
+#include <set>
+
 #include <fmt/format.h>
 
 #include "apps/zkp/circom/check_output.h"
@@ -52,14 +54,29 @@ void declare_circuit_check(CLI::App& command, CircuitCheckArguments& arguments) 
   declare_sources(command, arguments.sources);
 }
 
+std::optional<tools::explain::SignalPlace> place_of(
+    const CircuitFinding& finding, std::span<const tools::explain::SourceFile> sources) {
+  if (finding.failed_line)
+    return find_line(sources, finding.failed_line->definition, finding.failed_line->line);
+  auto own = find_signal(sources, finding.signal);
+  if (own && own->is_hint) return own;
+  for (const std::string& signal : finding.copied_signals) {
+    if (auto place = find_signal(sources, signal); place && place->is_hint) return place;
+  }
+  return own;
+}
+
 constexpr std::string_view kEvidencePrefix = "finding-";
 
-void remove_earlier_evidence(const std::string& folder) {
+void remove_earlier_evidence(const std::string& folder, const ShownCheck& shown) {
+  std::set<std::filesystem::path> new_files;
+  for (const ShownFinding& finding : shown.findings)
+    new_files.insert(finding.witness_files.begin(), finding.witness_files.end());
   std::error_code error, ignored;
   for (std::filesystem::directory_iterator file(folder, error), end; !error && file != end;
        file.increment(error)) {
     if (file->path().filename().string().starts_with(kEvidencePrefix) &&
-        file->path().extension() == ".wtns")
+        file->path().extension() == ".wtns" && !new_files.contains(file->path()))
       std::filesystem::remove(file->path(), ignored);
   }
 }
@@ -107,7 +124,6 @@ base::Result<std::string> check_and_show(CircuitCheckArguments arguments,
           check_circuit(files, r1cs.bytes(), watched_job(environment, progress)));
   progress.end();
 
-  if (!arguments.folder.empty()) remove_earlier_evidence(arguments.folder);
   ShownCheck shown{files.r1cs, report, {}};
   const auto sources = report.findings.empty()
                            ? std::vector<tools::explain::SourceFile>()
@@ -115,11 +131,12 @@ base::Result<std::string> check_and_show(CircuitCheckArguments arguments,
   for (const CircuitFinding& finding : report.findings) {
     const bool fails = !finding.is_accepted() &&
                        (arguments.is_strict || finding.severity == CircuitFinding::Severity::error);
-    shown.findings.push_back({finding, find_signal(sources, finding.signal), {}, fails});
+    shown.findings.push_back({finding, place_of(finding, sources), {}, fails});
     if (arguments.folder.empty()) continue;
     ZKP_CHECK(save_witnesses(arguments, shown.findings.size(), shown.findings.back(),
                              r1cs.tools.witnesses(), environment));
   }
+  if (!arguments.folder.empty()) remove_earlier_evidence(arguments.folder, shown);
   for (const std::string& id : report.stale_ids)
     cli::warn({files.accepted, "no finding has the id " + id});
   if (!outputs.empty()) {

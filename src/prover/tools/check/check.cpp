@@ -36,6 +36,26 @@ base::Status check_size(base::ByteView r1cs) {
                                  needed >> 20, usable >> 20)};
 }
 
+// Only circom 2 writes the constraints before the header.
+bool is_from_circom_2(base::ByteView r1cs) {
+  constexpr std::size_t kPlaceOfFirstSection = 12;
+  return r1cs[kPlaceOfFirstSection] == circom::r1cs_section::kConstraints;
+}
+
+// Gives each signal the number of its wire, and drops the others.
+void label_by_wires(circom::ConstraintSystem& system, std::vector<circom::Symbol>& symbols,
+                    std::span<ProgramRun> runs) {
+  std::vector<circom::Symbol> of_wires;
+  for (const std::uint64_t label : system.wire_labels) {
+    if (label < symbols.size()) of_wires.push_back(symbols[static_cast<std::size_t>(label)]);
+  }
+  if (of_wires.size() != system.wire_count) of_wires.clear();
+  symbols = std::move(of_wires);
+  system.wire_labels.clear();
+  system.label_count = system.wire_count;
+  for (ProgramRun& run : runs) run.values = {};
+}
+
 const Kind& kind_of_pair(Doubt::Kind kind) {
   if (kind == Doubt::Kind::quotient) return kinds::kZeroDivisor;
   if (kind == Doubt::Kind::root) return kinds::kSecondRoot;
@@ -140,10 +160,14 @@ class CircuitChecker {
   }
 
   void report_formulas() {
+    for (const std::uint64_t signal : formulas_.only_asserted)
+      findings_.add_in_template(kinds::kUnconstrainedConstant, signal);
     for (const Doubt& doubt : uniqueness_.doubts) {
-      if (!doubt.is_formula) continue;
-      if (!refuted_places_.contains(names_.place_of(label(doubt.wire))))
-        findings_.add_in_template(kinds::kUnconstrainedFormula, label(doubt.wire));
+      if (!doubt.is_formula || refuted_places_.contains(names_.place_of(label(doubt.wire))))
+        continue;
+      const bool may_be_input = circuit_.is_output(doubt.wire) && !uniqueness_.stand_ins.empty();
+      findings_.add_in_template(may_be_input ? kinds::kFreeOrStandIn : kinds::kUnconstrainedFormula,
+                                label(doubt.wire));
     }
   }
 
@@ -164,7 +188,7 @@ class CircuitChecker {
 
   // Gives the program some inputs that the search has chosen, to find rules that only assert() has.
   void try_program_on_other_inputs(
-      base::FunctionRef<std::optional<std::string>(const circom::Witness&)> refusal_of) {
+      base::FunctionRef<std::optional<FailedRun>(const circom::Witness&)> refusal_of) {
     if (!removed_.labels().empty()) return;
     const std::size_t count = std::size_t{system_.public_input_count} + system_.private_input_count;
     for (const unsigned style : {Search::kSmallNumbers, Search::kLargeNumbers}) {
@@ -175,7 +199,8 @@ class CircuitChecker {
       if (!refusal) continue;
       FindingList::Group& group =
           findings_.add_in_template(kinds::kOnlyAsserted, SignalNames::kWholeCircuit);
-      group.detail = *std::move(refusal);
+      group.detail = std::move(refusal->message);
+      group.failed_line = std::move(refusal->place);
       group.witnesses.push_back(*std::move(witness));
       return;
     }
@@ -193,7 +218,8 @@ class CircuitChecker {
     }
     // After --O1, an output stands for one input at most. After --O2, it can stand for a sum.
     const bool may_be_in_sum = open_stand_ins > 0 && removed_.may_be_in_sums();
-    if (!is_optimised_ && !may_be_in_sum && removed_.labels().size() > open_stand_ins) {
+    if (!is_optimised_ && !may_be_in_sum && removed_.are_surely_removed() &&
+        removed_.labels().size() > open_stand_ins) {
       for (const std::uint64_t input : removed_.labels())
         findings_.add_at_use(kinds::kUnusedInput, input);
     }
@@ -217,7 +243,7 @@ class CircuitChecker {
       if (report_.outputs[i].verdict == Verdict::undecided) add_undecided(i);
     }
     report_.has_timed_out = effort_.is_over();
-    std::move(findings_).finish(files.accepted, report_);
+    std::move(findings_).finish(files.accepted, formulas_.copied, report_);
     list_not_checked(files);
     return std::move(report_);
   }
@@ -267,13 +293,17 @@ class CircuitChecker {
     }
     auto witness = can_fix_all ? evidence_.find_witness_with(fixed) : std::nullopt;
     base::wipe(fixed.data(), fixed.size() * sizeof(Term));
-    if (witness)
-      return findings_.add_for_inputs(kinds::kMissingConstraint, run.file, first_input,
-                                      *std::move(witness));
+    if (witness) {
+      FindingList::Group& group = findings_.add_for_inputs(
+          kinds::kMissingConstraint, run.file, SignalNames::kWholeCircuit, *std::move(witness));
+      group.detail = fmt::format(" ({})", run.refusal.message);
+      group.failed_line = run.refusal.place;
+      return;
+    }
     report_.not_checked.push_back(
-        fmt::format("Anything with {}: the witness program refuses these inputs, and no witness "
-                    "with them was found.",
-                    run.file));
+        fmt::format("Anything with {}: the witness program refuses these inputs ({}), and no "
+                    "witness with them was found.",
+                    run.file, run.refusal.message));
   }
 
   void add_undecided(std::size_t output) {
@@ -308,10 +338,14 @@ class CircuitChecker {
       list.emplace_back(
           "Whether there are second witnesses, because circom has removed private inputs. Compile "
           "the circuit with --O0 for this check.");
+    if (files.is_program_older)
+      list.emplace_back(
+          "What only the witness program shows, because its file is older than the .r1cs. Compile "
+          "both again.");
     if (files.inputs.empty())
       list.emplace_back(
-          "Whether the witness program agrees with the constraints. That needs the .wasm and "
-          "inputs.");
+          "Whether the witness program agrees with the constraints for real inputs. That needs the "
+          ".wasm and --inputs.");
     list.emplace_back(
         "Whether the constraints say what you mean. Unique outputs can be the wrong ones, and a "
         "missing rule "
@@ -343,19 +377,22 @@ base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job
   WorkMeter effort(WorkMeter::Clock::now() + files.options.time_limit, job.stop);
   ZKP_CHECK(about(base::Subject::r1cs, check_size(files.r1cs)));
   ZKP_CHECK(begin_step(0, "reading"));
-  ZKP_TRY(const auto system, about(base::Subject::r1cs, circom::read_r1cs(files.r1cs)));
+  ZKP_TRY(auto system, about(base::Subject::r1cs, circom::read_r1cs(files.r1cs)));
   std::vector<circom::Symbol> symbols;
   if (!files.sym.empty()) {
     ZKP_TRY(symbols, about(base::Subject::sym, circom::read_symbols(files.sym)));
     ZKP_CHECK(explain::fit_symbols(symbols, system));
   }
-  SignalNames names(symbols);
   ZKP_TRY(std::vector<ProgramRun> runs, run_program(files, system, effort, job));
-  RemovedInputs removed(system);
+  // Runs with other inputs than the user's need a program that numbers its signals like the check.
+  const bool has_program =
+      files.program != nullptr && !files.is_program_older && has_labels_in_order(system);
+  if (!has_labels_in_order(system)) label_by_wires(system, symbols, runs);
+  SignalNames names(symbols);
+  RemovedInputs removed(system, is_from_circom_2(files.r1cs));
   const auto run_again = [&](unsigned seed) {
     return run_on_random_inputs(*files.program, system, symbols, seed, effort, job);
   };
-  const bool has_program = files.program != nullptr && !files.is_program_older;
   if (has_program) removed.rule_out_stand_ins(runs, run_again, effort);
 
   ZKP_CHECK(begin_step(0.1, "ranges"));
@@ -365,15 +402,17 @@ base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job
   for (const Wire output : removed.stand_ins()) stand_ins.push_back(circuit.term_of(output).wire);
   Uniqueness uniqueness = prove_unique(circuit, stand_ins, effort);
   Formulas formulas;
-  if (has_program && !uniqueness.doubts.empty()) {
+  if (has_program) {
     if (const auto trace = trace_polynomials(files, system, symbols, effort, job))
       formulas = find_unassigned_formulas(*trace, system, circuit,
                                           !stand_ins.empty() || removed.may_be_anywhere(), effort);
     const auto is_open = [&](const Formula& formula) {
       return !uniqueness.is_proved(formula.wire);
     };
-    if (std::ranges::any_of(formulas.list, is_open) && effort.time_left().count() > 0)
-      uniqueness = prove_unique(circuit, stand_ins, effort, formulas.list);
+    if (std::ranges::any_of(formulas.list, is_open)) {
+      Uniqueness better = prove_unique(circuit, stand_ins, effort, formulas.list);
+      if (!effort.is_over()) uniqueness = std::move(better);
+    }
   }
 
   ZKP_CHECK(begin_step(0.4, "second witnesses"));

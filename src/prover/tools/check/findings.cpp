@@ -14,10 +14,11 @@ FindingList::Group& FindingList::add(const Kind& kind, std::string key, std::uin
   return group;
 }
 
-void FindingList::add_for_inputs(const Kind& kind, const std::string& file, std::uint64_t label,
-                                 circom::Witness witness) {
+FindingList::Group& FindingList::add_for_inputs(const Kind& kind, const std::string& file,
+                                                std::uint64_t label, circom::Witness witness) {
   Group& group = groups_[{kind.name, file}] = {.kind = &kind, .signals = {label}, .file = file};
   group.witnesses.push_back(std::move(witness));
+  return group;
 }
 
 // A further signal changes the id, so that an accepted finding cannot hide a new one.
@@ -36,7 +37,9 @@ FindingList::Group& FindingList::add_at_use(const Kind& kind, std::uint64_t labe
   return add(kind, names_.use_of(label), label);
 }
 
-void FindingList::finish(const Accepted& accepted, CircuitReport& report) && {
+void FindingList::finish(const Accepted& accepted,
+                         const std::map<std::uint64_t, std::vector<std::uint64_t>>& copied,
+                         CircuitReport& report) && {
   std::vector<Group*> sorted;
   for (auto& [key, group] : groups_) sorted.push_back(&group);
   std::ranges::sort(sorted, {}, [](const Group* group) {
@@ -52,6 +55,11 @@ void FindingList::finish(const Accepted& accepted, CircuitReport& report) && {
     std::string id = fmt::format("{}:{}", group->kind->name, subject_of_id(*group));
     if (const int number = ++uses[id]; number > 1) ++uses[id += fmt::format(":{}", number)];
     const auto reason = accepted.find(id);
+    std::vector<std::string> copied_signals;
+    if (const auto chain = copied.find(signals[0]); chain != copied.end()) {
+      for (const std::uint64_t label : chain->second)
+        copied_signals.push_back(names_.name_of(label));
+    }
     report.findings.push_back(
         {.severity = group->kind->severity,
          .kind = group->kind->name,
@@ -62,6 +70,8 @@ void FindingList::finish(const Accepted& accepted, CircuitReport& report) && {
          .message = fmt::format(fmt::runtime(group->kind->message), subject, details),
          .advice = group->kind->advice,
          .witnesses = std::move(group->witnesses),
+         .copied_signals = std::move(copied_signals),
+         .failed_line = std::move(group->failed_line),
          .accepted_because = reason == accepted.end() ? "" : reason->second,
          .is_unused_public_signal = group->unused_public_count >= signals.size()});
   }

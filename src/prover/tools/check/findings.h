@@ -15,6 +15,7 @@ class FindingList {
     std::set<std::uint64_t> signals, outputs = {};  // Both have labels.
     std::string file = {};                          // The inputs that it is about.
     std::string detail = {};                        // A further text for the message.
+    std::optional<FailedLine> failed_line = {};
     std::vector<circom::Witness> witnesses = {};
     std::size_t unused_public_count = 0;
   };
@@ -27,11 +28,13 @@ class FindingList {
   // A fault in the use of a template is one finding for each line that uses it.
   Group& add_at_use(const Kind& kind, std::uint64_t label);
   // Each file of inputs has findings of its own.
-  void add_for_inputs(const Kind& kind, const std::string& file, std::uint64_t label,
-                      circom::Witness witness);
+  Group& add_for_inputs(const Kind& kind, const std::string& file, std::uint64_t label,
+                        circom::Witness witness);
 
   // Moves the findings into the report.
-  void finish(const Accepted& accepted, CircuitReport& report) &&;
+  void finish(const Accepted& accepted,
+              const std::map<std::uint64_t, std::vector<std::uint64_t>>& copied,
+              CircuitReport& report) &&;
 
  private:
   Group& add(const Kind& kind, std::string key, std::uint64_t label);

@@ -14,6 +14,7 @@ class FormulaFinder {
   FormulaFinder(const explain::TracedRun& trace, const circom::ConstraintSystem& system,
                 const NormalCircuit& circuit, bool has_stand_ins)
       : trace_(trace),
+        system_(system),
         circuit_(circuit),
         has_stand_ins_(has_stand_ins),
         last_input_(system.public_count() + system.private_input_count),
@@ -37,7 +38,11 @@ class FormulaFinder {
 
   Formulas find(WorkMeter& effort) const {
     Formulas formulas;
-    for (Wire wire = 1; wire < times_.size() && !effort.is_over(); ++wire) {
+    // Many hints can share one long calculation, which would be read again for each.
+    const std::uint64_t limit =
+        effort.spent() + 4 * std::uint64_t{trace_.origins.size()} + (1 << 20);
+    for (Wire wire = 1; wire < times_.size() && !effort.is_over() && effort.spent() < limit;
+         ++wire) {
       if (is_assigned_[wire] || times_[wire] == kNone) continue;
       const Label original = *trace_.origins.signal_of(times_[wire]);
       if (const Wire twin = twin_of(original, wire); twin != kNone) {
@@ -49,10 +54,18 @@ class FormulaFinder {
         formulas.list.push_back({wire, *std::move(sources)});
         formulas.labels[wire] = original;
       }
+      if (formulas.list.empty() || formulas.list.back().wire != wire) continue;
+      const auto label = static_cast<Label>(label_of(system_, circuit_.original_of(wire)));
+      formulas.copied[formulas.labels.contains(wire) ? original : label] = chain_of_copies(label);
     }
     std::ranges::sort(formulas.list, {}, [&](const Formula& formula) {
       return std::pair(times_[formula.wire], formula.wire);
     });
+    for (const Label label : trace_.fixed_signals) {
+      if (!trace_.is_assigned(label) || !is_only_asserted(label)) continue;
+      formulas.only_asserted.push_back(label);
+      formulas.copied[label] = chain_of_copies(label);
+    }
     return formulas;
   }
 
@@ -79,10 +92,10 @@ class FormulaFinder {
     const auto others = other_wires_.find(original);
     if (others == other_wires_.end()) return kNone;
     const Wire first = first_wires_[original];
-    if (is_assigned_[first]) return first;
+    if (first != wire && is_assigned_[first]) return first;
     constexpr std::size_t kMaxTried = 64;
     for (const Wire other : others->second | std::views::take(kMaxTried)) {
-      if (is_assigned_[other]) return other;
+      if (other != wire && is_assigned_[other]) return other;
     }
     return first == wire ? others->second.front() : first;
   }
@@ -93,12 +106,34 @@ class FormulaFinder {
 
   [[nodiscard]] Wire wire_of(Label label) const { return first_wires_[trace_.originals[label]]; }
 
+  [[nodiscard]] Origins::Id source_of(Label label) const {
+    return trace_.origins.source_of_signal(trace_.signal_origins[label]);
+  }
+
+  // Begins with the signal, and ends with its original.
+  [[nodiscard]] std::vector<std::uint64_t> chain_of_copies(Label label) const {
+    constexpr std::size_t kMaxLength = 16;
+    std::vector<std::uint64_t> chain{label};
+    while (label < trace_.originals.size() && trace_.originals[label] != label &&
+           chain.size() < kMaxLength)
+      chain.push_back(label = *trace_.origins.signal_of(source_of(label)));
+    return chain;
+  }
+
+  // A signal that must equal a constant checks nothing if it is a loose copy, or a hint in no other rule.
+  [[nodiscard]] bool is_only_asserted(Label label) const {
+    const Label original = trace_.originals[label];
+    const Wire wire = wire_of(label) == 0 ? twin_of(original, 0) : wire_of(label);
+    if (wire != kNone) return !circuit_.range(wire).is_point();
+    return source_of(original) == Origins::kUnknown && !trace_.is_operand[original];
+  }
+
   // Returns whether a signal that circom has removed cannot be hidden in other wires. That holds for
   // a constant, and for an input that nothing stands for.
   [[nodiscard]] bool is_gone(Label label, WorkMeter& effort) const {
-    const auto [sources, is_complete] = trace_.origins.collect(
+    const auto [sources, is_complete, visited] = trace_.origins.collect(
         {&trace_.signal_origins[label], 1}, [&](Label source) { return wire_of(source) == kNone; });
-    effort.spend(sources.size());
+    effort.spend(visited);
     return is_complete && std::ranges::all_of(sources, [&](Label source) {
              return wire_of(source) == 0 ||
                     (wire_of(source) == kNone && !(has_stand_ins_ && is_input(source)));
@@ -107,13 +142,14 @@ class FormulaFinder {
 
   [[nodiscard]] std::optional<std::vector<Wire>> sources_of(Label original,
                                                             WorkMeter& effort) const {
-    const Origins::Id origin = trace_.origins.source_of_signal(trace_.signal_origins[original]);
-    const auto [sources, is_complete] = trace_.origins.nearest_signals({&origin, 1});
-    effort.spend(sources.size());
+    const Origins::Id origin = source_of(original);
+    const auto [sources, is_complete, visited] = trace_.origins.nearest_signals({&origin, 1});
+    effort.spend(visited);
     if (!is_complete) return std::nullopt;
     std::vector<Wire> wires;
     for (const Label label : sources) {
-      if (wire_of(label) == kNone && !is_gone(label, effort)) return std::nullopt;
+      if (effort.is_over() || (wire_of(label) == kNone && !is_gone(label, effort)))
+        return std::nullopt;
       if (wire_of(label) != kNone) wires.push_back(wire_of(label));
       const auto others = other_wires_.find(trace_.originals[label]);
       if (others != other_wires_.end()) wires.push_back(others->second.front());
@@ -122,6 +158,7 @@ class FormulaFinder {
   }
 
   const explain::TracedRun& trace_;
+  const circom::ConstraintSystem& system_;
   const NormalCircuit& circuit_;
   const bool has_stand_ins_;
   const Label last_input_, first_input_;

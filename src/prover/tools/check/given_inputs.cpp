@@ -65,7 +65,23 @@ base::Result<circom::Witness> run_on_values(const engine::WitnessProgram& progra
                                             std::span<const math::Uint256> values,
                                             WorkMeter& effort, const Job& job) {
   ZKP_TRY(const circom::Inputs inputs, inputs_with(values, system, symbols));
-  return program.calculate(inputs, {.limits = {.time = effort.time_left()}, .stop = job.stop});
+  // These inputs are made up, and a hint can loop for ever on them.
+  const std::chrono::milliseconds enough(2000 + system.label_count / 16);
+  return program.calculate(
+      inputs, {.limits = {.time = std::min(effort.time_left(), enough)}, .stop = job.stop});
+}
+
+FailedRun describe_refusal(const engine::WitnessProgram& program, const circom::Inputs& inputs,
+                           std::string message, WorkMeter& effort, const Job& job) {
+  const auto* circom = engine::CircomProgram::of(program);
+  if (circom == nullptr) return {std::move(message), {}};
+  const auto trace =
+      explain::trace(circom->code(), inputs,
+                     {.stop = job.stop, .limits = {.time = effort.time_left()}, .max_origins = 0});
+  if (!trace.ok() || !trace->stop || trace->stop->calls.empty()) return {std::move(message), {}};
+  const explain::ActiveCall& call = trace->stop->calls.back();
+  return {std::move(message),
+          FailedLine{circom->code().image().source_name(call.function), call.line}};
 }
 
 }  // namespace
@@ -94,18 +110,21 @@ base::Result<std::vector<ProgramRun>> run_program(const CheckedCircuit& files,
     // A failed assertion has the first of these codes, and a division by zero the second.
     base::Error error = std::move(witness).error();
     if (error.code == base::ErrorCode::failed_precondition ||
-        error.code == base::ErrorCode::internal)
+        error.code == base::ErrorCode::internal) {
+      run.refusal =
+          describe_refusal(*files.program, given.inputs, std::move(error.message), effort, job);
       continue;
+    }
     if (error.subject == base::Subject::inputs) error.message = given.file + ": " + error.message;
     return error;
   }
   return runs;
 }
 
-std::optional<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& program,
-                                               const circom::ConstraintSystem& system,
-                                               std::span<const circom::Symbol> symbols,
-                                               unsigned seed, WorkMeter& effort, const Job& job) {
+base::Result<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& program,
+                                              const circom::ConstraintSystem& system,
+                                              std::span<const circom::Symbol> symbols,
+                                              unsigned seed, WorkMeter& effort, const Job& job) {
   base::SeededRandom random(seed);
   std::vector<math::Uint256> values(std::size_t{system.public_input_count} +
                                     system.private_input_count);
@@ -115,9 +134,8 @@ std::optional<ProgramRun> run_on_random_inputs(const engine::WitnessProgram& pro
                                             random.next_u64() % 2 == 0 ? 2U : 100U};
     value = {random.next_u64() % ends[seed % ends.size()]};
   }
-  auto witness = run_on_values(program, system, symbols, values, effort, job);
-  if (!witness.ok()) return std::nullopt;
-  return ProgramRun{"", *std::move(witness), circom::Witness(std::move(values))};
+  ZKP_TRY(auto witness, run_on_values(program, system, symbols, values, effort, job));
+  return ProgramRun{"", std::move(witness), circom::Witness(std::move(values))};
 }
 
 std::optional<explain::TracedRun> trace_polynomials(const CheckedCircuit& files,
@@ -129,8 +147,10 @@ std::optional<explain::TracedRun> trace_polynomials(const CheckedCircuit& files,
                          math::Uint256{1});
   const auto made_up = inputs_with(ones, system, symbols);
   if (circom == nullptr || (files.inputs.empty() && !made_up.ok())) return std::nullopt;
-  // A polynomial that a constraint could have takes a few operations for each of its terms.
   const std::uint64_t terms = system.a.terms.size() + system.b.terms.size() + system.c.terms.size();
+  // A hint can loop for ever on inputs that its author has not expected.
+  const std::uint64_t max_steps = 64 * (terms + system.label_count) + (1 << 22);
+  // A polynomial that a constraint could have takes a few operations for each of its terms.
   const auto max_origins = static_cast<explain::Origins::Id>(std::min<std::uint64_t>(
       system.label_count + 4 * terms + (1 << 20), explain::Origins::kDefaultMaxSize));
   auto trace =
@@ -138,19 +158,21 @@ std::optional<explain::TracedRun> trace_polynomials(const CheckedCircuit& files,
                      {.only_polynomials = true,
                       .stop = job.stop,
                       .limits = {.time = effort.time_left()},
+                      .max_steps = max_steps,
                       .max_origins = max_origins});
   return trace.ok() ? std::optional(*std::move(trace)) : std::nullopt;
 }
 
-std::optional<std::string> refusal_of_program(const engine::WitnessProgram& program,
-                                              const circom::ConstraintSystem& system,
-                                              std::span<const circom::Symbol> symbols,
-                                              const circom::Witness& values, WorkMeter& effort,
-                                              const Job& job) {
+std::optional<FailedRun> refusal_of_program(const engine::WitnessProgram& program,
+                                            const circom::ConstraintSystem& system,
+                                            std::span<const circom::Symbol> symbols,
+                                            const circom::Witness& values, WorkMeter& effort,
+                                            const Job& job) {
   const auto witness = run_on_values(program, system, symbols, values.reveal(), effort, job);
   if (witness.ok() || witness.error().code != base::ErrorCode::failed_precondition)
     return std::nullopt;
-  return witness.error().message;
+  return describe_refusal(program, *inputs_with(values.reveal(), system, symbols),
+                          witness.error().message, effort, job);
 }
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -50,14 +50,19 @@ inline constexpr Kind kMissingConstraint{
     "missing_constraint", error,
     "The witness program refuses {1}, but the constraints accept these inputs. A prover with "
     "another program gets a proof.",
-    "assert() adds no constraint. Write the rule with === or a comparator. `zkp wtns debug` shows "
-    "where the program stops."};
+    "Neither assert() nor <-- adds a constraint. Write the rule with === or a comparator, and "
+    "assign its signals with <==."};
 
 inline constexpr Kind kOnlyAsserted{
     "only_asserted", warning,
     "The constraints accept inputs that the witness program "
     "refuses ({1}). A prover with another program gets a proof for them.",
     kMissingConstraint.advice};
+inline constexpr Kind kUnconstrainedConstant{
+    "only_asserted", warning,
+    "The witness program requires {0} to equal a constant, but no constraint ties it to what it is "
+    "calculated from. A prover can skip this check.",
+    "Look for a <-- that assigns it, and for an assert() in the place of ===."};
 inline constexpr Kind kFreeSignal{"free_signal", warning,
                                   "No constraint determines {0}. A prover can choose it, and so "
                                   "bypass what it should be computed from.",
@@ -89,8 +94,8 @@ inline constexpr Kind kUnusedInput{
     "to equal another signal, --O0 keeps it."};
 inline constexpr Kind kUnboundedOperand{
     "unbounded_operand", warning,
-    "{0} is compared, but has no range check. A prover can use a number just below the field's "
-    "prime, which passes as a small one.",
+    "{0} is compared, but has no range check. Unless other constraints exclude it, a number just "
+    "below the field's prime passes as a small one.",
     "Pass both operands of a comparator through Num2Bits first."};
 inline constexpr Kind kUnboundedTerm{"unbounded_term", warning,
                                      "{0} is a term in a sum of amounts, but has no range check. A "
@@ -117,8 +122,8 @@ inline constexpr Kind kUnusedVerdict{
     "If the comparison matters, constrain its result, for example with === 1."};
 inline constexpr Kind kUnusedResult{
     "unused_result", warning,
-    "{0} is the result of a long calculation, such as a hash, and nothing uses it. A prover can "
-    "give it any operands.",
+    "{0} is the result of a long calculation, such as a hash, and nothing uses it. A proof says "
+    "nothing about its value.",
     "If the result should equal a root or a commitment, constrain it with ===."};
 inline constexpr Kind kLooseBit{
     "free_signal", warning,

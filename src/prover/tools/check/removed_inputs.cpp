@@ -21,8 +21,16 @@ Simplification simplification_of(const circom::ConstraintSystem& system) {
                                                                 : Simplification::unclear;
 }
 
-RemovedInputs::RemovedInputs(const circom::ConstraintSystem& system)
-    : system_(system), simplification_(simplification_of(system)) {
+bool has_labels_in_order(const circom::ConstraintSystem& system) {
+  const std::size_t last_public = system.public_count();
+  return system.wire_labels.empty() || (std::ranges::is_sorted(system.wire_labels) &&
+                                        system.wire_labels[last_public] == last_public);
+}
+
+RemovedInputs::RemovedInputs(const circom::ConstraintSystem& system, bool is_from_circom_2)
+    : system_(system),
+      is_from_circom_2_(is_from_circom_2),
+      simplification_(simplification_of(system)) {
   const std::uint64_t first = std::uint64_t{system.public_count()} + 1;
   std::vector<bool> has_wire(system.private_input_count);
   for (auto wire = static_cast<Wire>(first); wire < system.wire_count; ++wire) {
@@ -38,6 +46,7 @@ RemovedInputs::RemovedInputs(const circom::ConstraintSystem& system)
 
 bool RemovedInputs::may_be_anywhere() const {
   constexpr std::uint64_t kMinRemovedForAnyChoice = 350;
+  if (!is_from_circom_2_) return !labels_.empty();
   return !labels_.empty() && simplification_ != Simplification::equalities &&
          system_.label_count >= system_.wire_count + kMinRemovedForAnyChoice;
 }
@@ -59,7 +68,7 @@ void RemovedInputs::rule_out_copies(const ProgramRun& run) {
 // outputs and inputs. The coefficients of such a relation are the unknowns, and each run is an equation.
 void RemovedInputs::rule_out_stand_ins(
     std::span<const ProgramRun> runs,
-    base::FunctionRef<std::optional<ProgramRun>(unsigned)> run_again, WorkMeter& effort) {
+    base::FunctionRef<base::Result<ProgramRun>(unsigned)> run_again, WorkMeter& effort) {
   constexpr std::uint64_t kMaxSignals = 160, kMaxWires = 4096;
   const std::uint64_t signals =
       std::uint64_t{system_.public_count()} + system_.private_input_count + 1;
@@ -71,8 +80,9 @@ void RemovedInputs::rule_out_stand_ins(
   std::vector<ProgramRun> random_runs;
   for (unsigned seed = 0; seed < seeds && !stand_ins_.empty() && effort.time_left().count() > 0;
        ++seed) {
-    std::optional<ProgramRun> run = run_again(seed);
-    if (!run) continue;
+    auto run = run_again(seed);
+    if (!run.ok() && run.error().code == base::ErrorCode::deadline_exceeded) break;
+    if (!run.ok()) continue;
     // A program from --sanity_check 0 also passes over the constraints that circom has removed.
     if (!circom::check_satisfied(system_, *run->witness).ok()) return;
     Combination equation;

@@ -15,10 +15,14 @@ enum class Simplification : std::uint8_t {
 };
 Simplification simplification_of(const circom::ConstraintSystem& system);
 
+// circom 2 numbers signals like wires, with outputs and inputs first. circom 0.5 numbers them as they are declared.
+bool has_labels_in_order(const circom::ConstraintSystem& system);
+
 class RemovedInputs {
  public:
+  // In a file of another compiler, an input that seems to be removed may only have a later label.
   // REQUIRES: the system outlives this object.
-  explicit RemovedInputs(const circom::ConstraintSystem& system);
+  RemovedInputs(const circom::ConstraintSystem& system, bool is_from_circom_2);
 
   [[nodiscard]] std::span<const std::uint64_t> labels() const { return labels_; }
   // Returns whether any wire may stand for an input. Otherwise only the outputs of stand_ins() may.
@@ -26,17 +30,19 @@ class RemovedInputs {
   [[nodiscard]] bool may_be_in_sums() const {
     return simplification_ != Simplification::equalities;
   }
+  [[nodiscard]] bool are_surely_removed() const { return is_from_circom_2_; }
   [[nodiscard]] std::span<const Wire> stand_ins() const { return stand_ins_; }
 
   // Drops the outputs that the program's results show to be something else. `run_again` takes a seed.
   void rule_out_stand_ins(std::span<const ProgramRun> runs,
-                          base::FunctionRef<std::optional<ProgramRun>(unsigned)> run_again,
+                          base::FunctionRef<base::Result<ProgramRun>(unsigned)> run_again,
                           WorkMeter& effort);
 
  private:
   void rule_out_copies(const ProgramRun& run);
 
   const circom::ConstraintSystem& system_;
+  bool is_from_circom_2_;
   Simplification simplification_;
   std::vector<std::uint64_t> labels_;
   std::vector<Wire> stand_ins_;

@@ -79,10 +79,11 @@ std::size_t SignalNames::count_with_use_of(std::uint64_t label) const {
 std::string SignalNames::subject(std::span<const std::uint64_t> labels) const {
   const std::string first = name_of(labels[0]);
   return labels.size() == 1 ? first
-                            : fmt::format("{} (likewise {})", first, list(labels.subspan(1)));
+                            : fmt::format("{} (likewise {})", first, list(labels.subspan(1), 1));
 }
 
-std::string SignalNames::list(std::span<const std::uint64_t> labels) const {
+std::string SignalNames::list(std::span<const std::uint64_t> labels,
+                              std::size_t named_before) const {
   constexpr std::size_t kMaxListed = 2;
   std::vector<std::string> names;
   for (const std::uint64_t label : labels) names.push_back(name_of(label));
@@ -90,8 +91,9 @@ std::string SignalNames::list(std::span<const std::uint64_t> labels) const {
   std::vector<std::string> shown = explain::as_ranges(views).items;
   const bool has_more = shown.size() > kMaxListed;
   shown.resize(std::min(shown.size(), kMaxListed));
-  return fmt::format("{}{}", fmt::join(shown, ", "),
-                     has_more ? fmt::format(" and others, {} in all", labels.size()) : "");
+  return fmt::format(
+      "{}{}", fmt::join(shown, ", "),
+      has_more ? fmt::format(" and others, {} in all", labels.size() + named_before) : "");
 }
 
 }  // namespace zkp::prover::tools::check

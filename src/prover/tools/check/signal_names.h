@@ -29,7 +29,8 @@ class SignalNames {
   // Names the first signal, and lists the others in parentheses. REQUIRES: there is one.
   [[nodiscard]] std::string subject(std::span<const std::uint64_t> labels) const;
   // Lists the first few signals, with arrays as ranges.
-  [[nodiscard]] std::string list(std::span<const std::uint64_t> labels) const;
+  [[nodiscard]] std::string list(std::span<const std::uint64_t> labels,
+                                 std::size_t named_before = 0) const;
 
  private:
   explain::Symbols symbols_;

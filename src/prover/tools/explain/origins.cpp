@@ -37,10 +37,12 @@ Origins::Sources Origins::all_signals(std::span<const Id> ids) const {
 Origins::Sources Origins::collect(std::span<const Id> ids,
                                   base::FunctionRef<bool(Label)> passes) const {
   std::vector<Label> labels;
+  std::size_t visited = 0;
   std::priority_queue<Id> waiting(ids.begin(), ids.end());
   while (!waiting.empty() && waiting.top() > kUnknown) {
     const Id id = waiting.top();
     while (!waiting.empty() && waiting.top() == id) waiting.pop();
+    ++visited;
     const auto label = signal_of(id);
     if (label) labels.push_back(*label);
     if (!label) waiting.push(nodes_[id].second);
@@ -48,7 +50,7 @@ Origins::Sources Origins::collect(std::span<const Id> ids,
   }
   std::ranges::sort(labels);
   labels.erase(std::unique(labels.begin(), labels.end()), labels.end());
-  return {std::move(labels), waiting.empty() || waiting.top() == kNone};
+  return {std::move(labels), waiting.empty() || waiting.top() == kNone, visited};
 }
 
 }  // namespace zkp::prover::tools::explain

@@ -24,6 +24,7 @@ class Origins {
   struct Sources {
     std::vector<Label> labels;  // The labels are sorted.
     bool is_complete = true;    // The flag is false if kUnknown is among the sources.
+    std::size_t visited = 0;    // The number of origins on the way to them.
   };
 
   // Once the graph has `max_size` origins, join() adds no more, and Sources can be incomplete.

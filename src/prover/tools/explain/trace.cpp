@@ -124,6 +124,7 @@ class Tracer final : public circom::witness::Observer {
     trace_.originals.resize(signals_.count);
     std::iota(trace_.originals.begin(), trace_.originals.end(), 0);
     is_written_.resize(signals_.count);
+    trace_.is_operand.resize(signals_.count);
     for (const circom::witness::DeclaredInput& input : image.inputs.all()) {
       const std::uint64_t end = std::uint64_t{input.signal} + input.size;
       for (Label label = input.signal; label < end && label < signals_.count; ++label) {
@@ -162,6 +163,10 @@ class Tracer final : public circom::witness::Observer {
 
   const Instruction* step(const Instruction& i, const std::array<std::uint32_t, 3>& operands,
                           base::ByteView memory) override {
+    if (++steps_ > options_.max_steps) {
+      has_failed_ = true;
+      return &kEndOfTrace;
+    }
     if (frames_.empty() || (has_failed_ && ++steps_after_stop_ > kMaxStepsAfterStop)) {
       return &kEndOfTrace;
     }
@@ -410,7 +415,9 @@ class Tracer final : public circom::witness::Observer {
       last_.left = load_or_zero<Element>(memory, operands[1]);
       last_.right = load_or_zero<Element>(memory, operands[2]);
     }
-    Id both = join(origin_at(operands[1]), right);
+    const Id left = origin_at(operands[1]);
+    if (options_.only_polynomials) note_operands(op, left, right);
+    Id both = join(left, right);
     if (!is_polynomial(op, right == Origins::kNone)) both = beyond_polynomials(both);
     write(operands[0], join(both, context) | kCalculated);
     return nullptr;
@@ -431,6 +438,27 @@ class Tracer final : public circom::witness::Observer {
     }
   }
 
+  void note_operands(FieldOperator op, Id left, Id right) {
+    const bool compares_signals =
+        op == FieldOperator::equal && left != Origins::kNone && right != Origins::kNone;
+    if (!compares_signals && !is_polynomial(op, right == Origins::kNone)) return;
+    for (const Id operand : {left, right}) {
+      if (const auto label = trace_.origins.signal_of(operand))
+        trace_.is_operand[trace_.originals[*label]] = true;
+    }
+  }
+
+  void note_assertion(const Instruction& i, std::uint32_t tested_address) {
+    if (last_.op != FieldOperator::equal || last_.result_address != tested_address ||
+        condition_at(&i) != Origins::kNone)
+      return;
+    for (const std::size_t operand : {1U, 2U}) {
+      const auto label = signals_.label_at(last_.addresses[operand]);
+      if (label && origin_at(last_.addresses[3 - operand]) == Origins::kNone)
+        trace_.fixed_signals.insert(*label);
+    }
+  }
+
   // Handles a test of whether the element at `address` is true, and records which instructions
   // depend on the outcome.
   void test(const Instruction& i, std::uint32_t address, base::ByteView memory) {
@@ -439,6 +467,8 @@ class Tracer final : public circom::witness::Observer {
     tested_address_ = address;
     tested_origin_ = condition;
     const Instruction& jump = (&i)[1];
+    if (options_.only_polynomials && report_after(&jump).import != nullptr)
+      note_assertion(i, address);
     if (!frames_.back().call.instance) {
       // A function may return early, so a condition holds until its end.
       if (condition != Origins::kNone && report_after(&jump).import == nullptr) {
@@ -555,7 +585,7 @@ class Tracer final : public circom::witness::Observer {
   Id tested_origin_ = Origins::kNone;
   circom::witness::FailedChecks failed_checks_;
   bool has_failed_ = false;
-  std::uint64_t steps_after_stop_ = 0, skipped_elements_ = 0;
+  std::uint64_t steps_ = 0, steps_after_stop_ = 0, skipped_elements_ = 0;
 };
 
 }  // namespace

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -41,6 +42,10 @@ struct TracedRun {
   base::SecretVector<math::Uint256> values;
   // A signal's original is the first signal of which it is a plain copy, or else itself.
   std::vector<Label> originals;
+  // The signals that an assertion requires to equal a constant. Only a trace of polynomials has them.
+  std::set<Label> fixed_signals = {};
+  // Whether a sum, a product or a comparison with another signal reads an original. Only such a trace sets it.
+  std::vector<bool> is_operand = {};
 
   [[nodiscard]] bool is_assigned(Label label) const {
     return label == 0 || signal_origins[label] != Origins::kNone;
@@ -56,6 +61,8 @@ struct TraceOptions {
   bool only_polynomials = false;
   std::stop_token stop = {};  // The token cancels the trace. It is unrelated to Stop.
   circom::Limits limits = {};
+  std::uint64_t max_steps =
+      UINT64_MAX;  // The trace ends after this many operations, as at a failure.
   Origins::Id max_origins = Origins::kDefaultMaxSize;  // The size limit of TracedRun::origins.
 };
 

@@ -61,7 +61,10 @@ void DataFlow::classify_rows(const NormalCircuit& circuit, const Uniqueness& uni
   for (Wire wire = 0; wire < circuit.wire_count(); ++wire) {
     const Row row = uniqueness.reasons[wire];
     if (row == kNone) continue;
-    only_derives_[row] = results[row] == kNone && !circuit.has_bit_row(wire);
+    // An inverse exists only if its operand is not 0, so its row is a check.
+    const bool inverts =
+        without_constant(circuit.row(row).c).empty() && !circuit.row(row).c.empty();
+    only_derives_[row] = results[row] == kNone && !circuit.has_bit_row(wire) && !inverts;
     results[row] = wire;
   }
   for (Row row = 0; row < circuit.row_count(); ++row) {

@@ -202,6 +202,12 @@ class HazardFinder {
     if (Combination sum = fully_expanded(value); !sum.empty())
       compared_.emplace(sum.back().wire, std::pair(sum, circuit_.range_of(value)));
     if (without_constant(value).size() == 1) value = expanded(value, value.back().wire);
+    // Adding a power of two to one wire is also how a signed number, such as a carry, is checked.
+    const auto is_signed_number = [&] {
+      return value.size() == 2 && value[0].wire == 0 && !circuit_.is_input(value[1].wire) &&
+             exponent_of(Capped::magnitude_of(value[0].coefficient));
+    };
+    if (is_signed_number()) return;
     for (const Term& term : Combination(value)) {
       if (!is_natural(term.wire) && !flow_.is_hashed(term.wire)) value = expanded(value, term.wire);
     }
@@ -212,11 +218,8 @@ class HazardFinder {
     if (value.size() < 2 || operands.size() > kMaxOperands ||
         !std::ranges::all_of(operands, is_scaled_a_little))
       return;
-    // Adding a power of two to one wire is also how a signed number, such as a carry, is checked.
-    const bool may_be_signed =
-        operands.size() == 1 && exponent_of(Capped::magnitude_of(value[0].coefficient));
     for (const Term& term : operands) {
-      if (is_natural(term.wire) || (may_be_signed && !circuit_.is_input(term.wire))) continue;
+      if (is_natural(term.wire) || is_signed_number()) continue;
       add(value[0].wire == 0 ? unbounded_operand : unbounded_term, term.wire,
           negative_value_of(term.wire));
     }
@@ -226,7 +229,7 @@ class HazardFinder {
   void check_packing(Row index) {
     const RowTerms row = circuit_.row(index);
     const auto is_input = [&](Wire wire) { return circuit_.is_input(wire); };
-    if (!row.is_linear() || std::ranges::none_of(circuit_.wires_of(index), is_input)) return;
+    if (std::ranges::none_of(circuit_.wires_of(index), is_input)) return;
     std::array<std::vector<std::pair<Capped, Wire>>, 2> sides;
     for (const auto& [wire, coefficient] : without_constant(row.c)) {
       const Capped weight = Capped::magnitude_of(coefficient);

@@ -33,7 +33,8 @@ class Doubter {
   // A formula or a row at the front of the proof comes first, because all that it needs has been settled.
   std::optional<Doubt> next(WorkMeter& effort) {
     const auto is_settled = [&](Wire wire) { return agenda_.is_settled(wire); };
-    while (!formulas_.empty() && is_settled(formulas_[0].wire)) formulas_ = formulas_.subspan(1);
+    while (!formulas_.empty() && (is_settled(formulas_[0].wire) || is_needless(formulas_[0].wire)))
+      formulas_ = formulas_.subspan(1);
     if (!formulas_.empty() && std::ranges::all_of(formulas_[0].sources, is_settled))
       return Doubt{.kind = Doubt::Kind::free, .wire = formulas_[0].wire, .is_formula = true};
     for (; !stand_ins_.empty(); stand_ins_ = stand_ins_.subspan(1)) {

@@ -25,7 +25,7 @@ std::optional<SignalPlace> find_signal(std::span<const SourceFile> sources, std:
     if (i + 2 >= parts.size()) {
       const std::uint32_t hint =
           file->line_of_hint(definition, i + 2 == parts.size() ? parts[i] : "", parts.back());
-      if (hint != 0) return SignalPlace{file->path(), hint};
+      if (hint != 0) return SignalPlace{file->path(), hint, true};
     }
     const auto component = file->instantiation(definition, parts[i]);
     const std::uint32_t line =
@@ -35,6 +35,17 @@ std::optional<SignalPlace> find_signal(std::span<const SourceFile> sources, std:
     wanted = component->template_name;
   }
   return place;
+}
+
+std::optional<SignalPlace> find_line(std::span<const SourceFile> sources,
+                                     std::string_view definition, std::uint32_t line) {
+  for (const SourceFile& file : sources) {
+    for (const SourceFile::Definition& each : file.definitions()) {
+      if (each.name == definition && file.contains(each, line))
+        return SignalPlace{file.path(), line};
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace zkp::prover::tools::explain
