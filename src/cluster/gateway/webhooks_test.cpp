@@ -82,7 +82,7 @@ class Receiver {
         if (is_new) deliveries_.push_back(delivery);
         if (http::Response response = rule_(delivery); response.status != 0) co_return response;
       }
-      timer.expires_after(5ms);
+      timer.expires_after(40ms);  // Hundreds of requests can be held at once.
       co_await timer.async_wait(http::kNoThrow);
     }
   }

@@ -400,20 +400,13 @@ base::Result<CircuitReport> check_circuit(const CheckedCircuit& files, const Job
   ZKP_CHECK(begin_step(0.25, "proof of uniqueness"));
   std::vector<Wire> stand_ins;
   for (const Wire output : removed.stand_ins()) stand_ins.push_back(circuit.term_of(output).wire);
-  Uniqueness uniqueness = prove_unique(circuit, stand_ins, effort);
   Formulas formulas;
   if (has_program) {
     if (const auto trace = trace_polynomials(files, system, symbols, effort, job))
       formulas = find_unassigned_formulas(*trace, system, circuit,
                                           !stand_ins.empty() || removed.may_be_anywhere(), effort);
-    const auto is_open = [&](const Formula& formula) {
-      return !uniqueness.is_proved(formula.wire);
-    };
-    if (std::ranges::any_of(formulas.list, is_open)) {
-      Uniqueness better = prove_unique(circuit, stand_ins, effort, formulas.list);
-      if (!effort.is_over()) uniqueness = std::move(better);
-    }
   }
+  const Uniqueness uniqueness = prove_unique(circuit, stand_ins, effort, formulas.list);
 
   ZKP_CHECK(begin_step(0.4, "second witnesses"));
   CircuitChecker checker(system, circuit, uniqueness, formulas, removed, names, effort);

@@ -126,8 +126,10 @@ TEST(Origins, AFullGraphAddsOnlySignals) {
   const Origins::Id both = origins.join(a, origins.add_signal(3, b));
   EXPECT_EQ(origins.size(), 5U);
   const std::array late{origins.add_signal(4, both), b};
-  EXPECT_THAT(origins.nearest_signals(late), testing::FieldsAre(ElementsAre(2, 4), true));
-  EXPECT_THAT(origins.all_signals(late), testing::FieldsAre(ElementsAre(1, 2, 4), false));
+  EXPECT_THAT(origins.nearest_signals(late),
+              testing::FieldsAre(ElementsAre(2, 4), true, testing::_));
+  EXPECT_THAT(origins.all_signals(late),
+              testing::FieldsAre(ElementsAre(1, 2, 4), false, testing::_));
 }
 
 TEST(ExplainWitness, ADeepInstanceHasAShortStack) {

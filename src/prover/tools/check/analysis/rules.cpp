@@ -160,7 +160,7 @@ void Rules::look_around(Row row) {
     const auto divisor = divisor_of(circuit_.row(row), wire);
     if (divisor && is_never_zero(circuit_, agenda_, reasons_, row, *divisor, effort_))
       settle(wire, row);
-  } else {
+  } else if (eliminates_) {
     const auto linearize = [&](Row other) { return linear_part(other); };
     for (const Term& solved : elimination_.solve_around(row, linearize)) {
       settle(solved.wire, row);

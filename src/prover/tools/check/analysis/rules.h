@@ -13,6 +13,8 @@ class Rules {
 
   // Applies the rules until none settles a further wire, or the time is over.
   void propagate();
+  // Gives up solving several rows together, which is by far the costliest rule.
+  void stop_eliminating() { eliminates_ = false; }
   // Returns the row that has settled the wire, or kNone.
   [[nodiscard]] Row reason_of(Wire wire) const { return reasons_[wire]; }
   // Returns the rows in which the rules have got nowhere, although they have a settled wire and are
@@ -40,6 +42,7 @@ class Rules {
   LocalElimination elimination_;
   std::vector<Row> reasons_, stuck_rows_;
   std::vector<Wire> eliminated_;
+  bool eliminates_ = true;
 };
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

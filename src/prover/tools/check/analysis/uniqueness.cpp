@@ -208,7 +208,12 @@ Uniqueness prove_unique(const NormalCircuit& circuit, std::span<const Wire> stan
   for (const Wire wire : propagate()) result.causes[wire] = Uniqueness::kProved;
 
   Doubter doubter(circuit, agenda, rules, stand_ins, formulas);
+  // One fault in a much used template gives thousands of doubts, and each can cause futile eliminations.
+  constexpr std::uint64_t kWorkPerRow = 256, kRowsOfSmallCircuit = 16'000;
+  const std::uint64_t limit =
+      effort.spent() + kWorkPerRow * (circuit.row_count() + kRowsOfSmallCircuit);
   while (!effort.is_over()) {
+    if (effort.spent() > limit) rules.stop_eliminating();
     const auto doubt = doubter.next(effort);
     if (!doubt) break;
     result.doubts.push_back(*doubt);
