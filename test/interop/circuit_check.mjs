@@ -67,7 +67,7 @@ function checkOlderProgram() {
 }
 
 function checkProgramWithoutChecks() {
-  const body = "signal input square, chosen; signal output root <-- square; root * root === square; root === chosen;";
+  const body = "signal input square, chosen; signal output root <-- square \\ 2; root * root === square; root === chosen;";
   assert.ok(checked(compileText("unchecked", sourceOf({ body }), "--O1", "--sanity_check", "0").r1cs).passed);
 }
 
