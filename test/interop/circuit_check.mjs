@@ -107,6 +107,13 @@ function checkHintThatLoopsOnOtherInputs() {
   assert.deepEqual([report.timed_out, report.ids], [false, ["not_unique:main.digits"]]);
 }
 
+function checkTraceThatEndsEarly() {
+  const body = `signal input x, base; signal half <-- x \\ 2; half === 3; var rest = x;
+    while (rest >= base) rest = rest \\ base;
+    signal late <-- rest; x === 2 * half + late;`;
+  assert.ok(!checked(compileText("early", sourceOf({ body }), "--O1").r1cs).ids.includes("only_asserted:main.half"));
+}
+
 // circom 0.5 writes the header first, and numbers signals as they are declared.
 function checkLabelsOfOldCompiler() {
   const body = "signal input y; signal output bad <-- y; signal output good <== y * y; bad * bad === good;";
@@ -255,6 +262,7 @@ await runChecks("circuit_check", async () => {
   await check("audit, setup and ceremony init check the circuit", checkOtherCommands);
   await check("r1cs check: an optimiser makes no sound assignment look like a <--", checkFormulasAfterOptimiser);
   await check("r1cs check: a hint that loops on made-up inputs hides no error", checkHintThatLoopsOnOtherInputs);
+  await check("r1cs check: nor does it get an earlier hint accused", checkTraceThatEndsEarly);
   await check("r1cs check: the labels of circom 0.5", checkLabelsOfOldCompiler);
   await check("r1cs check: --O0, --O2 and BLS12-381", checkOtherCompilations);
 });

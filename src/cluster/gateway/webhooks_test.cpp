@@ -338,6 +338,7 @@ TEST_F(WebhooksTest, ANewTaskPassesHundredsThatHang) {
     return std::ranges::count(tried, good, &Delivery::id) > 0;
   }));
   EXPECT_LT(std::ranges::find(tried, good, &Delivery::id) - tried.begin(), earlier + 64);
+  EXPECT_LE(state()["delivered"], 1);
   receiver_.answer_with(200);
   // On a busy machine, any delivery can time out, and its retry is due only if the clock goes on.
   EXPECT_TRUE(base::eventually([&] {

@@ -125,7 +125,9 @@ class FormulaFinder {
     const Label original = trace_.originals[label];
     const Wire wire = wire_of(label) == 0 ? twin_of(original, 0) : wire_of(label);
     if (wire != kNone) return !circuit_.range(wire).is_point();
-    return source_of(original) == Origins::kUnknown && !trace_.is_operand[original];
+    // A trace that has ended early has no values, and may have missed another use of the hint.
+    return !trace_.values.empty() && source_of(original) == Origins::kUnknown &&
+           !trace_.is_operand[original];
   }
 
   // Returns whether a signal that circom has removed cannot be hidden in other wires. That holds for
@@ -162,8 +164,8 @@ class FormulaFinder {
   const NormalCircuit& circuit_;
   const bool has_stand_ins_;
   const Label last_input_, first_input_;
-  std::vector<Origins::Id>
-      times_;  // For each wire, the origin of its original. Later ones are larger.
+  // When each wire gets its value. These are origins, which are numbered in the order of time.
+  std::vector<Origins::Id> times_;
   std::vector<bool> is_assigned_;
   std::vector<Wire> first_wires_;  // The index is an original's label.
   std::map<Label, std::vector<Wire>> other_wires_;

@@ -23,7 +23,7 @@ DataFlow::DataFlow(const NormalCircuit& circuit, const Uniqueness& uniqueness)
     : only_derives_(circuit.row_count()),
       marks_(circuit.wire_count()),
       hash_distances_(circuit.wire_count(), kFar),
-      waste_depths_(circuit.wire_count()) {
+      unused_depths_(circuit.wire_count()) {
   classify_rows(circuit, uniqueness);
   mark_verdicts(circuit, uniqueness);
   for (const Wire wire : circuit.outputs()) marks_[wire] |= kOutput | kUsed;
@@ -40,19 +40,19 @@ DataFlow::DataFlow(const NormalCircuit& circuit, const Uniqueness& uniqueness)
       hash_distances_[operand] = std::min(hash_distances_[operand], distance);
     }
   }
-  measure_waste(circuit, uniqueness);
+  measure_unused_chains(circuit, uniqueness);
 }
 
-void DataFlow::measure_waste(const NormalCircuit& circuit, const Uniqueness& uniqueness) {
+void DataFlow::measure_unused_chains(const NormalCircuit& circuit, const Uniqueness& uniqueness) {
   for (const Wire wire : uniqueness.order) {
     const Row row = uniqueness.reasons[wire];
     if (row == kNone || !only_derives_[row] || reaches_check(wire) || reaches_output(wire))
       continue;
     unsigned depth = 0;
     for (const Wire operand : circuit.wires_of(row))
-      depth = std::max<unsigned>(depth, waste_depths_[operand]);
+      depth = std::max<unsigned>(depth, unused_depths_[operand]);
     if (!circuit.row(row).is_linear()) ++depth;
-    waste_depths_[wire] = static_cast<std::uint8_t>(std::min(depth, kMinDepthOfLongCalculation));
+    unused_depths_[wire] = static_cast<std::uint8_t>(std::min(depth, kMinDepthOfLongCalculation));
   }
 }
 

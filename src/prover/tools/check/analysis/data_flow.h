@@ -20,8 +20,8 @@ class DataFlow {
   // Returns whether a row has it that does not belong to its own calculation.
   [[nodiscard]] bool is_used(Wire wire) const { return (marks_[wire] & kUsed) != 0; }
   // Returns whether it ends a long chain of products that reach neither a check nor an output.
-  [[nodiscard]] bool ends_long_waste(Wire wire) const {
-    return waste_depths_[wire] >= kMinDepthOfLongCalculation;
+  [[nodiscard]] bool ends_unused_calculation(Wire wire) const {
+    return unused_depths_[wire] >= kMinDepthOfLongCalculation;
   }
 
  private:
@@ -30,10 +30,10 @@ class DataFlow {
 
   void classify_rows(const NormalCircuit& circuit, const Uniqueness& uniqueness);
   void mark_verdicts(const NormalCircuit& circuit, const Uniqueness& uniqueness);
-  void measure_waste(const NormalCircuit& circuit, const Uniqueness& uniqueness);
+  void measure_unused_chains(const NormalCircuit& circuit, const Uniqueness& uniqueness);
 
   std::vector<bool> only_derives_;
-  std::vector<std::uint8_t> marks_, hash_distances_, waste_depths_;
+  std::vector<std::uint8_t> marks_, hash_distances_, unused_depths_;
 };
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -106,7 +106,7 @@ class HazardFinder {
   void check_dead_end(Wire wire) {
     if (flow_.is_used(wire) || circuit_.is_input(wire) || circuit_.range(wire).is_point()) return;
     if (flow_.is_verdict(wire)) add(unused_verdict, wire);
-    if (flow_.ends_long_waste(wire)) add(unused_result, wire);
+    if (flow_.ends_unused_calculation(wire)) add(unused_result, wire);
     if (circuit_.has_bit_row(wire) && circuit_.rows_of(wire).size() == 1) add(loose_bit, wire);
   }
 
