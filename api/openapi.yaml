@@ -767,8 +767,8 @@ paths:
                 sym:
                   type: string
                   description: >-
-                    circom's .sym file, with the names of the inputs. Only its first 256 MiB are read, because circom
-                    writes the inputs at the beginning. Names from an earlier registration are not replaced
+                    circom's .sym file, with the names of the inputs and the public signals. Only its first 256 MiB are
+                    read, because circom writes these at the beginning. Names from an earlier registration are not replaced
                 input: {type: string, description: "Example inputs (circom's input.json) for the trial proof"}
                 reference:
                   type: array
@@ -894,7 +894,9 @@ paths:
               properties:
                 version: {type: integer, minimum: 1}
                 force:
-                  description: Allow a development or insecure key to replace a better one
+                  description: >-
+                    Allow a version that moves or removes public signals, and allow a development or insecure key to
+                    replace a better one
                   type: boolean
                   default: false
       responses:
@@ -1878,6 +1880,11 @@ components:
           properties:
             proof: {$ref: "#/components/schemas/Proof"}
             public_signals: {type: array, items: {type: string}}
+            named_signals:
+              description: >-
+                The same values by their names, such as root or path[2]. Only if the circuit was registered with its .sym
+              type: object
+              additionalProperties: {type: string}
             answer:
               description: Instead of a proof, the encrypted answer to a share, in base64. Only the client can check it
               type: string
@@ -2227,6 +2234,12 @@ components:
         proof_system: {$ref: "#/components/schemas/ProofSystem"}
         curve: {$ref: "#/components/schemas/Curve"}
         constraint_count: {type: integer}
+        public_signals:
+          description: >-
+            The names of the public signals, in the order of a proof. Only if the circuit was registered with its .sym,
+            and not in lists
+          type: array
+          items: {type: string}
         circuit_digest:
           description: Of the constraint system. Missing if the circuit was registered without it
           $ref: "#/components/schemas/Digest"

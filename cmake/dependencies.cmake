@@ -74,6 +74,7 @@ set(ZKP_SYSTEM_PATHS /var/lib/dpkg/status)
 find_package(OpenSSL 3 REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)
+find_path(ZKP_TOML toml++/toml.h REQUIRED)  # only its headers
 find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(CURL 7.88 REQUIRED)  # only its header: see src/io/curl/libcurl.h
 find_package(EXPAT 2.5 REQUIRED)

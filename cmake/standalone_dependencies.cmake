@@ -1,7 +1,7 @@
 # The libraries that a stand-alone build contains, from the source packages that packaging/toolchain has fetched. Their own build
 # scripts would each need to be taught our toolchain, and we need only their portable code.
 set(sources ${ZKP_TOOLCHAIN}/sources)
-zkp_link_headers(nlohmann/json.hpp boost/locale/utf.hpp CLI/CLI.hpp xxhash.h)
+zkp_link_headers(nlohmann/json.hpp boost/locale/utf.hpp CLI/CLI.hpp toml++/toml.h xxhash.h)
 foreach(library nlohmann_json::nlohmann_json Boost::headers CLI11::CLI11 spdlog::spdlog)
   add_library(${library} INTERFACE IMPORTED)
 endforeach()

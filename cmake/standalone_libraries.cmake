@@ -119,7 +119,7 @@ endforeach()
 
 install(TARGETS zkp-prover)
 if(NOT LINUX)  # Linux has the whole zkp.
-  zkp_program(zkp DEPS cli/command prover/engine/one_shot prover/tools/chains prover/tools/per_curve)
+  zkp_program(zkp DEPS cli/command project prover/engine/one_shot prover/tools/chains prover/tools/per_curve)
   add_dependencies(zkp_libraries zkp)
   install(TARGETS zkp)
 endif()

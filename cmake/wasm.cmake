@@ -111,7 +111,7 @@ add_executable(zkp-commands ${sources})
 set_target_properties(zkp-commands PROPERTIES SUFFIX .cjs RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 target_compile_options(zkp-commands PRIVATE ${ZKP_QUICK})
 zkp_precompile(zkp-commands)
-zkp_targets(modules cli/command apps/zkp/node prover/engine/one_shot prover/tools/chains prover/tools/per_curve)
+zkp_targets(modules cli/command project apps/zkp/node prover/engine/one_shot prover/tools/chains prover/tools/per_curve)
 list(TRANSFORM ZKP_CURVES PREPEND zkp_simd128_ OUTPUT_VARIABLE kernels)
 target_link_libraries(zkp-commands PRIVATE zkp_simd128 ${kernels} ${modules})
 target_link_options(zkp-commands PRIVATE -Wl,--whole-archive,$<TARGET_FILE:zkp_apps_zkp_node>,--no-whole-archive

@@ -1,5 +1,5 @@
 # For WebAssembly, only libraries that consist of headers: scripts/setup wasm.
-zkp_link_headers(fmt/format.h nlohmann/json.hpp boost/locale/utf.hpp CLI/CLI.hpp xxhash.h)
+zkp_link_headers(fmt/format.h nlohmann/json.hpp boost/locale/utf.hpp CLI/CLI.hpp toml++/toml.h xxhash.h)
 # Locales would be a tenth of the prover. The native build checks the format strings.
 add_compile_definitions(FMT_HEADER_ONLY "FMT_STATIC_THOUSANDS_SEPARATOR=','" FMT_CONSTEVAL=)
 

@@ -165,6 +165,8 @@ ZKP_API void zkp_key_free(zkp_key* key);
  * also be a witness graph, which is translated when it is loaded, and checks no assertions. */
 typedef struct zkp_program zkp_program;
 
+/* If the program's .r1cs lies beside it or beside its folder NAME_js, zkp_full_prove() refuses a key
+ * that was made for other constraints, with the reason "mismatch". */
 ZKP_API ZKP_CHECKED zkp_error* zkp_program_open(const char* path, const zkp_job* job,
                                                 zkp_program** program);
 ZKP_API ZKP_CHECKED zkp_error* zkp_program_from_memory(const void* wasm, size_t size,
@@ -321,6 +323,7 @@ ZKP_API ZKP_CHECKED zkp_error* zkp_verify_lenient(const zkp_verifier* verifier,
  *   arguments       its arguments, as nested lists of words
  *   proof           the words of the proof, in the contract's order
  *   public_signals  the words of the signals
+ *   encoded         "0x" and the ABI encoding of the arguments, for abi.decode()
  *   data            "0x", the function's selector and its arguments: the data of a transaction
  *   text            what `snarkjs zkey export soliditycalldata` prints */
 ZKP_API ZKP_CHECKED zkp_error* zkp_export_calldata(const char* proof_json, size_t proof_size,

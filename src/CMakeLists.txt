@@ -51,6 +51,12 @@ zkp_module(cli/program ONLY_FILES command_line report_error signal_stop timing_s
   DEPS cli/output base/crypto base/log base/text base/version files prover/math/kernels statement CLI11::CLI11)
 zkp_module(cli/command DEPS cli/output_files cli/program)
 
+# Projects: zkp.toml, the run of circom, and what a build remembers.
+zkp_module(project DEPS base/crypto base/json files prover/tools/solidity)
+file(GLOB starter CONFIGURE_DEPENDS project/starter/*)
+zkp_texts(project starter.h starter_texts ${starter})
+set_source_files_properties(project/toml_parser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
 if(ZKP_NETWORK)
   zkp_module(base/reloaded DEPS base/log base/os)
   add_subdirectory(io)

@@ -24,6 +24,7 @@ const keyFacts = (circuit) =>
   facts([
     ["Proof system", proofSystem(circuit.proof_system, circuit.curve)],
     ["Constraints", circuit.constraint_count && count(circuit.constraint_count)],
+    ["Public signals", circuit.public_signals?.join(", ")],
     ["Key", setupView(circuit.setup)],
     ["Timing", circuit.timing && `${circuit.timing}. ${timings[circuit.timing] ?? ""}`],
     ["Warning", circuit.key_warnings?.map((warning) => `${warning}.`).join(" ")],

@@ -2,7 +2,7 @@
 import { call } from "./api.js";
 import { h } from "./dom.js";
 import { isForgeable, proofSystem } from "./format.js";
-import { card, copyable, downloadButton, keyDownloads } from "./parts.js";
+import { card, copyable, downloadButton, facts, keyDownloads } from "./parts.js";
 
 const part = (name, open, ...content) => h("details", { open, "data-key": name }, h("summary", {}, name), ...content);
 
@@ -35,7 +35,7 @@ const downloads = (...buttons) => h("div", { class: "row", id: "downloads", role
 
 // `key` has the `status` of the task's version and the label `setup` of its key, as far as they are known.
 export function proofView({ task, calldata, key, state, redraw }) {
-  const { proof, public_signals: signals, answer, receipt } = task.result;
+  const { proof, public_signals: signals, named_signals: named, answer, receipt } = task.result;
   const receiptDownload = receipt && downloadButton("receipt.jws", () => `${receipt}\n`);
   if (!proof) {
     return card("Answer to a share", { id: "proof" }, [
@@ -61,6 +61,7 @@ export function proofView({ task, calldata, key, state, redraw }) {
       downloadButton("calldata.txt", () => calldata),
       receiptDownload,
     ),
+    named && part("Public signals", true, facts(Object.entries(named).map(([name, value]) => [name, copyable(name, value, "short")]))),
     part("proof.json", true, copyable("proof.json", proofJson)),
     part("public.json", true, copyable("public.json", publicJson)),
     part("Calldata for the Solidity verifier", false, copyable("the calldata", calldata)),

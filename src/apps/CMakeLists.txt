@@ -7,7 +7,7 @@ if(NOT ZKP_NETWORK)  # cmake/standalone_libraries.cmake makes zkp
 endif()
 
 # zkp has neither gRPC nor databases, so that it starts quickly: see decision 24 in docs/decisions.
-zkp_program(zkp DEPS cli/command prover/engine/one_shot prover/tools/per_curve prover/tools/chains)
+zkp_program(zkp DEPS cli/command project prover/engine/one_shot prover/tools/per_curve prover/tools/chains)
 # For a quick start: the loader searches the libraries in their order, and these have most of the symbols.
 target_link_options(zkp PRIVATE -lcrypto -lssl -lstdc++ LINKER:-z,pack-relative-relocs)
 if(ZKP_CEREMONY)

@@ -62,6 +62,11 @@ base::Result<std::shared_ptr<const KeyCache::InUse>> KeyCache::in_use() const {
 
 base::Result<HeldKey> HeldKey::load(files::HeldFile file, unsigned threads) {
   ZKP_TRY(auto key, prover::engine::load_key(file.bytes(), threads));
+  return of(std::move(file), std::move(key));
+}
+
+base::Result<HeldKey> HeldKey::of(files::HeldFile file,
+                                  std::unique_ptr<const prover::systems::LoadedKey> key) {
   auto cache = std::make_unique<KeyCache>(*key);
   ZKP_TRY(auto flaws, prover::engine::find_flaws({.zkey = file.bytes()}));
   return HeldKey{std::move(file), std::move(key), std::move(cache), std::move(flaws)};

@@ -48,6 +48,9 @@ class KeyCache {
 // A loaded proving key, together with its file, its cache and the flaws that make it unsafe.
 struct HeldKey {
   static base::Result<HeldKey> load(files::HeldFile file, unsigned threads = 0);
+  // REQUIRES: `key` was loaded from `file`.
+  static base::Result<HeldKey> of(files::HeldFile file,
+                                  std::unique_ptr<const prover::systems::LoadedKey> key);
   // Loads a key, and the cache in PATH.prepared if that is valid. Errors name the file.
   static base::Result<HeldKey> open(const char* path, const prover::Job& job);
 

@@ -73,7 +73,7 @@ base::Status check_circuits(const CeremonyPlan& plan) {
       tools.key_setup(prover::engine::system_named(plan.curve, statement::kGroth16));
   // The published folder may be copied to a system that ignores the case of names.
   std::map<std::string, const std::string*> paths;
-  for (const auto& [name, r1cs] : plan.circuits) {
+  for (const auto& [name, r1cs, wasm] : plan.circuits) {
     const auto wrong = [&](const std::string& text, base::Reason reason) {
       return r1cs.add_name({base::ErrorCode::invalid_argument, text, reason});
     };
@@ -123,6 +123,9 @@ class FirstFiles {
     if (plan_.ptau) {
       const base::ByteView r1cs = plan_.circuits[index].r1cs.bytes;
       ZKP_TRY(circuit.r1cs, copy(r1cs, names.r1cs()));
+      if (const base::ByteView wasm = plan_.circuits[index].wasm; !wasm.empty()) {
+        ZKP_TRY(circuit.wasm, copy(wasm, names.wasm()));
+      }
       ZKP_CHECK(write_first_key(tools, {r1cs, plan_.ptau->bytes}, append, job_));
     } else {
       ZKP_CHECK(tools.powers_of_tau().start(plan_.power, append, job_));

@@ -12,6 +12,7 @@ struct CeremonyPlan {
   struct NamedCircuit {
     std::string name;
     prover::tools::audit::AuditedFile r1cs;
+    base::ByteView wasm = {};  // The witness program is published too, unless this is empty.
   };
 
   std::string title, description;

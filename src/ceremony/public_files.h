@@ -23,6 +23,7 @@ struct FileNames {
   [[nodiscard]] std::string after(std::size_t contributions) const;
   [[nodiscard]] std::string result() const { return stem + "_final" + extension; }
   [[nodiscard]] std::string r1cs() const { return stem + ".r1cs"; }
+  [[nodiscard]] std::string wasm() const { return stem + ".wasm"; }
   [[nodiscard]] std::string verification_key() const { return stem + "_verification_key.json"; }
   [[nodiscard]] std::string contract() const { return stem + "_verifier.sol"; }
 

@@ -10,6 +10,7 @@ std::map<std::string, FileDigest> starting_files(const Beginning& beginning) {
     const FileNames names(beginning, i);
     files[names.after(0)] = beginning.circuits[i].first;
     if (beginning.phase == Phase::key) files[names.r1cs()] = beginning.circuits[i].r1cs;
+    if (const auto& wasm = beginning.circuits[i].wasm) files[names.wasm()] = *wasm;
   }
   if (beginning.phase == Phase::key) files[kPowersFile] = beginning.powers;
   return files;

@@ -41,6 +41,7 @@ std::string files_section(const Record& record) {
   if (beginning.phase == Phase::powers) return text;
   for (std::size_t i = 0; i < beginning.circuits.size(); ++i) {
     add(FileNames(beginning, i).r1cs(), beginning.circuits[i].r1cs);
+    if (const auto& wasm = beginning.circuits[i].wasm) add(FileNames(beginning, i).wasm(), *wasm);
   }
   add(kPowersFile, beginning.powers);
   return text;

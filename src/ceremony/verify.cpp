@@ -48,8 +48,11 @@ void list_hashes(const Record& record, Report& report) {
   }
   if (record.beginning().phase == Phase::powers) return;
   report.hashes[kPowersFile] = record.beginning().powers.sha256;
-  for (std::size_t i = 0; i < record.circuits().size(); ++i)
-    report.hashes[FileNames(record.beginning(), i).r1cs()] = record.circuits()[i].r1cs.sha256;
+  for (std::size_t i = 0; i < record.circuits().size(); ++i) {
+    const FileNames names(record.beginning(), i);
+    report.hashes[names.r1cs()] = record.circuits()[i].r1cs.sha256;
+    if (const auto& wasm = record.circuits()[i].wasm) report.hashes[names.wasm()] = wasm->sha256;
+  }
 }
 
 }  // namespace

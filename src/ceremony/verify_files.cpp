@@ -347,6 +347,12 @@ class FileVerifier {
     ZKP_TRY(const Fetched last, fetch_last(index));
     ZKP_CHECK(check_list(last, index));
     ZKP_TRY(const Fetched r1cs, fetch(names.r1cs(), circuit.r1cs, "wrong_circuit"));
+    if (circuit.wasm) {
+      ZKP_CHECK(fetch(names.wasm(), *circuit.wasm, "wrong_circuit"));
+      report_.not_checked.push_back(fmt::format(
+          "Whether {} calculates this circuit. Compare it with the one that you compile.",
+          names.wasm()));
+    }
     ZKP_TRY(const Fetched first, fetch(names.after(0), circuit.first, "wrong_first_key"));
     ZKP_CHECK(check_first_key(r1cs, first, index));
     ZKP_CHECK(check_received_keys(first, index));

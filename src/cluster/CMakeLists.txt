@@ -112,7 +112,7 @@ zkp_files(cluster/gateway embedded_files.h documentation_files ${site})
 zkp_module(cluster/client
   DEPS cli/program base/json io/http_client nlohmann_json::nlohmann_json
   TEST_DEPS cluster/catalogue io/http)
-zkp_module(cluster/client/views DEPS cli/output)  # the API's answers as text
+zkp_module(cluster/client/views DEPS cli/output statement)  # the API's answers as text
 zkp_module(cluster/client/doctor DEPS cluster/client TEST_DEPS io/http)
 zkp_module(cluster/client/private_proving
   DEPS cluster/client prover/engine cluster/input_seal cluster/receipts

@@ -1,7 +1,7 @@
 // What both pages of a ceremony share: the entries of its record (src/ceremony/record/entry.h), and how to show them.
 
 /** @typedef {{sha256: string, bytes: number}} Digest */
-/** @typedef {{name: string, hash: string, point_bytes: number, first: Digest, r1cs?: Digest}} Circuit */
+/** @typedef {{name: string, hash: string, point_bytes: number, first: Digest, r1cs?: Digest, wasm?: Digest}} Circuit */
 /** @typedef {{number: number, time: string, signature: string}} Signed */
 /**
  * @typedef {Signed & {type: "beginning", title: string, description: string, curve: string, phase: number, powers?: Digest,

@@ -93,7 +93,8 @@ function showRecord(beginning) {
   byId("circuits").replaceChildren(...beginning.circuits.map(({ name }) => circuitElement(name, own(name))));
   byId("circuits").children[focused]?.querySelector("summary")?.focus({ preventScroll: true });
 
-  const inputs = beginning.phase === 2 ? [...beginning.circuits.map(({ name }) => `${name}.r1cs`), "powers.ptau"] : [];
+  const ofCircuits = beginning.circuits.flatMap(({ name, wasm }) => [`${name}.r1cs`, ...(wasm ? [`${name}.wasm`] : [])]);
+  const inputs = beginning.phase === 2 ? [...ofCircuits, "powers.ptau"] : [];
   const names = [...(ending ? ["README.md", ...Object.keys(ending.files)] : []), ...inputs, "record.jsonl"];
   byId("files").replaceChildren(...names.map((name) => element("li", {}, element("a", { href: `./${encodeURIComponent(name)}` }, name))));
 }

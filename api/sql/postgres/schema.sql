@@ -60,7 +60,8 @@ CREATE TABLE circuits (id text NOT NULL, project text NOT NULL, circuit_type tex
   created_at timestamptz NOT NULL, version bigint, program_digest text NOT NULL DEFAULT '',
   inputs_json text NOT NULL DEFAULT '[]', proven boolean NOT NULL DEFAULT false, proof_system text NOT NULL DEFAULT 'groth16',
   wire_count bigint NOT NULL DEFAULT 0, references_digest text NOT NULL DEFAULT '', timing text NOT NULL DEFAULT 'uniform',
-  PRIMARY KEY (id), CHECK (setup_kind = ANY (ARRAY['insecure', 'development', 'contributed', 'verified'])));
+  public_names_json text NOT NULL DEFAULT '[]', PRIMARY KEY (id), CHECK (setup_kind = ANY (ARRAY['insecure', 'development',
+  'contributed', 'verified'])));
 CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready;
 CREATE INDEX circuits_by_name ON circuits (project, circuit_type COLLATE "C", version);

@@ -24,6 +24,8 @@ type Result struct {
 	Circuit string `json:"circuit"` // The version that the proof is for, such as "vote@2".
 	TaskID  string `json:"task_id"`
 	Receipt string `json:"receipt,omitempty"` // What the worker has signed, if it signs receipts.
+	// NamedSignals has the public signals by their names, if the circuit was registered with its .sym.
+	NamedSignals map[string]string `json:"named_signals,omitempty"`
 	// KeyRevoked says that the circuit's key was revoked. Do not rely on such a proof.
 	KeyRevoked bool `json:"key_revoked,omitempty"`
 	// ExpiresAt is when the network may delete the task and its proof. It is nil if it keeps them.

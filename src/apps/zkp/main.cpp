@@ -63,12 +63,12 @@ void add_only(CLI::App& app, cli::Chosen& chosen) {
 }
 
 void add_commands(CLI::App& app, cli::Chosen& chosen) {
-  auto add_section = [&, first = std::size_t{0}](const char* title) mutable {
+  add_commands_for_files(app, chosen);
+  auto add_section = [&, first = app.get_subcommands([](CLI::App*) { return true; }).size()](
+                         const char* title) mutable {
     const auto commands = app.get_subcommands([](CLI::App*) { return true; });
     for (; first < commands.size(); ++first) commands[first]->group(title);
   };
-  add_commands_for_files(app, chosen);
-  add_section("Work with files, like snarkjs");
 
 #if defined(ZKP_HAS_CEREMONY)
   CLI::App* const ceremony = cli::add_command_group(

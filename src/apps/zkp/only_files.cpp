@@ -27,8 +27,6 @@ void add_missing_command(CLI::App& app, cli::Chosen& chosen, const char* name) {
 
 void add_only_commands_for_files(CLI::App& app, cli::Chosen& chosen) {
   add_commands_for_files(app, chosen);
-  for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; }))
-    command->group("Work with files, like snarkjs");
   for (const char* name : {"ceremony", "dev", "proof", "circuit", "usage", "webhook", "top",
                            "doctor", "receipt", "operator", "cluster", "worker", "keys", "projects",
                            "storage", "certs", "bench", "completion"}) {

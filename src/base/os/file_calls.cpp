@@ -38,18 +38,21 @@ int flags_of(Opening opening) {
 
 FileStatus converted(const struct stat& status) {
 #if defined(__APPLE__)
-  const timespec modified = status.st_mtimespec;
+  const timespec modified = status.st_mtimespec, changed = status.st_ctimespec;
 #else
-  const timespec modified = status.st_mtim;
+  const timespec modified = status.st_mtim, changed = status.st_ctim;
 #endif
+  const auto since_epoch = [](const timespec& time) {
+    return std::chrono::seconds(time.tv_sec) + std::chrono::nanoseconds(time.tv_nsec);
+  };
   return {.is_regular = S_ISREG(status.st_mode),
           .is_stream = S_ISFIFO(status.st_mode) || S_ISCHR(status.st_mode),
           .mode = status.st_mode & 07777U,
           .size_bytes = static_cast<std::uint64_t>(status.st_size),
           .device = static_cast<std::uint64_t>(status.st_dev),
           .inode = status.st_ino,
-          .modified =
-              std::chrono::seconds(modified.tv_sec) + std::chrono::nanoseconds(modified.tv_nsec)};
+          .modified = since_epoch(modified),
+          .changed = since_epoch(changed)};
 }
 
 std::string name_in_proc(const Descriptor& file) {

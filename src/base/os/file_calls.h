@@ -44,6 +44,8 @@ struct FileStatus {
   unsigned mode = 0;       // The permission bits. Windows has none, and reports 0.
   std::uint64_t size_bytes = 0, device = 0, inode = 0;
   std::chrono::nanoseconds modified{};
+  // The time of the last change of the content or the attributes. Unlike `modified`, no copy keeps it.
+  std::chrono::nanoseconds changed{};
 
   [[nodiscard]] bool is_same_file(const FileStatus& other) const {
     return device == other.device && inode == other.inode;

@@ -138,6 +138,8 @@ std::optional<FileStatus> status_of(int descriptor) {
     fail_with_last_error();
     return std::nullopt;
   }
+  FILE_BASIC_INFO times{};  // File systems without such a time leave it 0.
+  ::GetFileInformationByHandleEx(handle, FileBasicInfo, &times, sizeof times);
   const auto joined = [](DWORD high, DWORD low) { return std::uint64_t{high} << 32 | low; };
   const FILETIME& written = file.ftLastWriteTime;
   return FileStatus{
@@ -145,7 +147,8 @@ std::optional<FileStatus> status_of(int descriptor) {
       .size_bytes = joined(file.nFileSizeHigh, file.nFileSizeLow),
       .device = file.dwVolumeSerialNumber,
       .inode = joined(file.nFileIndexHigh, file.nFileIndexLow),
-      .modified = FileTime(joined(written.dwHighDateTime, written.dwLowDateTime)) - kUnixEpoch};
+      .modified = FileTime(joined(written.dwHighDateTime, written.dwLowDateTime)) - kUnixEpoch,
+      .changed = std::max<FileTime>(FileTime(times.ChangeTime.QuadPart), kUnixEpoch) - kUnixEpoch};
 }
 
 std::optional<FileStatus> status_of(const std::filesystem::path& path) {

@@ -3,9 +3,11 @@
 
 #include <fmt/format.h>
 
+#include "base/os/file.h"
 #include "bindings/c/handles.h"
 #include "bindings/c/timing.h"
 #include "files/about_file.h"
+#include "prover/engine/stale_key.h"
 
 namespace zkp::bindings {
 namespace {
@@ -82,16 +84,11 @@ base::Subject subject_of_handle(Kind kind) {
 }
 
 template <class Handle>
-zkp_error* load_from_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job,
-                          Handle** handle) {
-  const auto work = [&]() -> base::Status {
-    ZKP_CHECK(require(path, "path"));
-    ZKP_TRY(HeldFile file, about(subject_of_handle(kind), HeldFile::read(path, kind)));
-    ZKP_TRY_FILE(auto loaded, path, load(std::move(file), job));
-    *handle = loaded.release();
-    return {};
-  };
-  return call(ZKP_INVALID_ARGUMENT, work, handle);
+Loaded<Handle> open_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job) {
+  ZKP_CHECK(require(path, "path"));
+  ZKP_TRY(HeldFile file, about(subject_of_handle(kind), HeldFile::read(path, kind)));
+  ZKP_TRY_FILE(auto loaded, path, load(std::move(file), job));
+  return loaded;
 }
 
 struct MemorySource {
@@ -166,7 +163,16 @@ uint64_t zkp_key_memory_bytes(const zkp_key* key) {
 void zkp_key_free(zkp_key* key) { delete key; }
 
 zkp_error* zkp_program_open(const char* path, const zkp_job* job, zkp_program** program) {
-  return load_from_path(path, Kind::wasm, load_program, job, program);
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_TRY(auto loaded, open_path(path, Kind::wasm, load_program, job));
+    if (const auto r1cs = zkp::prover::engine::find_r1cs_of(path)) {
+      loaded->r1cs = std::filesystem::absolute(*r1cs);
+      loaded->r1cs_stamp = zkp::base::stamp_of({*r1cs});
+    }
+    *program = loaded.release();
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, program);
 }
 
 zkp_error* zkp_program_from_memory(const void* wasm, size_t size, const zkp_job* job,
@@ -181,7 +187,12 @@ uint64_t zkp_program_memory_bytes(const zkp_program* program) {
 void zkp_program_free(zkp_program* program) { delete program; }
 
 zkp_error* zkp_verifier_open(const char* path, zkp_verifier** verifier) {
-  return load_from_path(path, Kind::json, load_verifier, nullptr, verifier);
+  const auto work = [&]() -> zkp::base::Status {
+    ZKP_TRY(auto loaded, open_path(path, Kind::json, load_verifier, nullptr));
+    *verifier = loaded.release();
+    return {};
+  };
+  return call(ZKP_INVALID_ARGUMENT, work, verifier);
 }
 
 zkp_error* zkp_verifier_from_memory(const char* json, size_t size, zkp_verifier** verifier) {

@@ -101,6 +101,12 @@ zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void
   });
 }
 
+zkp_error* zkp_js_solidity_call(const void* proof_json, size_t proof_size, const void* public_json,
+                                size_t public_size, zkp_buffer** json) {
+  return zkp_export_calldata(static_cast<const char*>(proof_json), proof_size,
+                             static_cast<const char*>(public_json), public_size, json);
+}
+
 zkp_error* zkp_js_export(const void* target_name, size_t name_size, const void* key_json,
                          size_t key_size, const void* proof_json, size_t proof_size,
                          const void* public_json, size_t public_size, zkp_buffer** json) {

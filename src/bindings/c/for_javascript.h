@@ -38,6 +38,11 @@ ZKP_FOR_JAVASCRIPT(zkp_js_calldata)
 zkp_error* zkp_js_calldata(const void* proof_json, size_t proof_size, const void* public_json,
                            size_t public_size, zkp_buffer** calldata);
 
+// Calls zkp_export_calldata().
+ZKP_FOR_JAVASCRIPT(zkp_js_solidity_call)
+zkp_error* zkp_js_solidity_call(const void* proof_json, size_t proof_size, const void* public_json,
+                                size_t public_size, zkp_buffer** json);
+
 // Calls zkp_export_for_insecure_setup(), so the caller must decide about the "key_warnings". Either
 // the key or the proof may be empty.
 ZKP_FOR_JAVASCRIPT(zkp_js_export)

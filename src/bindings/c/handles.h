@@ -1,6 +1,7 @@
 #pragma once
 
 #include <atomic>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <zkp.h>
@@ -47,6 +48,8 @@ struct zkp_key {
   zkp::bindings::NamedTiming timing;
   // This is NewCache::needed_mib of the last preparation.
   std::atomic<std::uint32_t> needed_mib = 0;
+  // A hash of zkp_program::r1cs_stamp, for the last constraints that the key was found to fit.
+  mutable std::atomic<std::size_t> fitting_r1cs = 0;
 };
 
 struct zkp_program {
@@ -55,6 +58,9 @@ struct zkp_program {
   zkp::bindings::NamedTiming timing;
   // This is set once a caller has learnt that the program's time can depend on its inputs.
   mutable std::atomic<bool> has_warned = false;
+  // The .r1cs that lay beside the program's file when that was read, if there was one.
+  std::filesystem::path r1cs;
+  std::string r1cs_stamp;
 };
 
 struct zkp_verifier {

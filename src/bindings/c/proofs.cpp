@@ -1,8 +1,10 @@
 // Implements the functions of zkp.h for witnesses, proofs and verification.
 #include <fmt/format.h>
 
+#include "base/os/file.h"
 #include "bindings/c/handles.h"
 #include "bindings/c/timing.h"
+#include "prover/engine/stale_key.h"
 #include "statement/canonical_signals.h"
 
 namespace zkp::bindings {
@@ -25,6 +27,21 @@ base::Result<prover::circom::Inputs> read_inputs(const zkp_program& program, con
 void offer_cache(const zkp_key& key, const engine::WitnessProgram& program) {
   if (program.mode() != engine::WitnessProgram::Mode::interpreted) return;
   if (const auto in_use = key.held.cache->in_use()) (*in_use)->cache.use_for(program);
+}
+
+// An .r1cs that has changed since the program was read belongs to a later program.
+base::Status compare_with_r1cs([[maybe_unused]] const zkp_key& key,
+                               [[maybe_unused]] const zkp_program& program,
+                               [[maybe_unused]] const prover::Job& job) {
+#if !defined(__wasm__)  // It has no files.
+  const std::size_t hash = std::hash<std::string>()(program.r1cs_stamp);
+  if (program.r1cs.empty() || key.fitting_r1cs == hash ||
+      base::stamp_of({program.r1cs}) != program.r1cs_stamp)
+    return {};
+  ZKP_CHECK(engine::refuse_stale_key(key.held.key->file(), program.r1cs, job));
+  key.fitting_r1cs = hash;
+#endif
+  return {};
 }
 
 base::Status check_verifier(const zkp_verifier* verifier) {
@@ -83,6 +100,7 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
     const auto step =
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::JsonProof> {
       ZKP_CHECK(engine::check_one_circuit(*key->held.key, *program->program));
+      ZKP_CHECK(compare_with_r1cs(*key, *program, context));
       offer_cache(*key, *program->program);
       const auto timed = with_timing_of(key, program, job, context);
       auto proof = engine::full_prove(*key->held.key, *program->program, inputs, timed);

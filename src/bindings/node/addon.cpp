@@ -413,6 +413,7 @@ napi_value initialize(napi_env env, napi_value exports) {
       method<verify>("verify"),
       method<with_ranges<zkp_js_verification_key, 1>>("zkp_js_verification_key"),
       method<with_ranges<zkp_js_calldata, 2>>("zkp_js_calldata"),
+      method<with_ranges<zkp_js_solidity_call, 2>>("zkp_js_solidity_call"),
       method<with_ranges<zkp_js_export, 4>>("zkp_js_export"),
       method<with_ranges<zkp_js_check_proof, 2>>("zkp_js_check_proof"),
       method<with_ranges<zkp_js_judge_key, 1>>("zkp_js_judge_key"),

@@ -34,6 +34,20 @@ const char* zkp_wasm_kernels();
 // Unrolls a witness program, which makes it faster. Native builds do that in the background.
 void zkp_wasm_translate(const zkp_program* program);
 
+// These load a key like zkp_key_borrow(), but unpack a compact key while it arrives. Call the second
+// with the beginning of the file whenever that has grown, and the third with the whole file. The
+// last function frees `arrival`.
+struct zkp_wasm_arrival;
+zkp_wasm_arrival* zkp_wasm_begin_key();
+zkp_error* zkp_wasm_continue_key(zkp_wasm_arrival* arrival, const void* zkey, std::size_t size);
+zkp_error* zkp_wasm_finish_key(zkp_wasm_arrival* arrival, const void* zkey, std::size_t size,
+                               zkp_key** key);
+void zkp_wasm_free_arrival(zkp_wasm_arrival* arrival);
+
+// Fails like engine::refuse_stale_key().
+zkp_error* zkp_wasm_refuse_stale_key(const zkp_key* key, const void* r1cs, std::size_t size,
+                                     const char* name, std::size_t name_size);
+
 // On the dispatcher, these two functions do the work of zkp_prove(): begin a proof, and then pass
 // in each answer of an executor. With zero executors, the first call completes the proof. The
 // outputs stay null until the proof is complete, and the key must live until then. A new proof or

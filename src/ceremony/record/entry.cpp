@@ -83,6 +83,7 @@ Track read_circuit(const Members& in, Phase phase) {
                 .r1cs = phase == Phase::key ? in.digest("r1cs") : FileDigest(),
                 .first = in.digest("first"),
                 .start = {.point_bytes = in.number("point_bytes", kMaxFileBytes)}};
+  if (in.has("wasm")) circuit.wasm = in.digest("wasm");
   in.check(check_circuit_name(circuit.name));
   std::ranges::copy(base::from_hex(in.hex("hash", kHashBytes)).value(), circuit.start.hash.begin());
   return circuit;
@@ -178,6 +179,7 @@ Json json_of(const Beginning& beginning) {
               {"hash", base::to_hex(circuit.start.hash)},
               {"point_bytes", circuit.start.point_bytes}};
     if (has_inputs) item["r1cs"] = json_of(circuit.r1cs);
+    if (circuit.wasm) item["wasm"] = json_of(*circuit.wasm);
     object["circuits"].push_back(std::move(item));
   }
   return object;

@@ -37,6 +37,7 @@ struct Track {
   FileDigest r1cs;   // It is empty in phase 1.
   FileDigest first;  // The file before the first contribution.
   turns::Start start;
+  std::optional<FileDigest> wasm = {};  // The witness program, if the ceremony publishes it.
 };
 
 // The first entry. Its hash identifies the ceremony.

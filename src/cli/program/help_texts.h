@@ -7,6 +7,10 @@ namespace zkp::cli {
 
 // A command's help shows the first lines that begin with its name, so groups need none of their own.
 inline constexpr std::string_view kExamples = R"(
+zkp init vote
+zkp build --locked
+zkp test vote --match overdraft
+zkp prove vote input.json
 zkp groth16 setup vote.r1cs pot14_final.ptau vote_0000.zkey
 zkp groth16 prove vote.zkey witness.wtns proof.json public.json
 zkp groth16 fullprove input.json vote.wasm vote.zkey proof.json public.json
@@ -35,6 +39,8 @@ zkp zkey prepare vote.zkey --r1cs vote.r1cs --wasm vote.wasm
 zkp wtns calculate vote.wasm input.json witness.wtns
 zkp wtns debug vote.wasm input.json --r1cs vote.r1cs --dry-run
 zkp wtns check vote.r1cs witness.wtns
+zkp wtns get witness.wtns 'tree.*' --sym vote.sym
+zkp wtns set witness.wtns nullifier=1 --sym vote.sym --output forged.wtns
 zkp wtns export json witness.wtns witness.json
 zkp powersoftau new bn128 14 pot14_0000.ptau
 zkp powersoftau contribute pot14_0000.ptau pot14_0001.ptau --name Alice
@@ -48,11 +54,12 @@ zkp powersoftau export json pot14_final.ptau pot14.json
 zkp powersoftau truncate pot14_final.ptau --prefix small_
 zkp powersoftau convert pot14_old.ptau pot14_new.ptau
 zkp r1cs check vote.r1cs --inputs input.json --output evidence
-zkp r1cs info vote.r1cs
+zkp r1cs info vote.r1cs --by-component
 zkp r1cs print vote.r1cs vote.sym
 zkp r1cs export json vote.r1cs vote.r1cs.json
 zkp file info vote.zkey
 zkp audit vote.zkey vote.r1cs pot14_final.ptau verifier.sol
+zkp export --for web vote.zkey vote.wasm --output public
 zkp export --for solana verification_key.json public.json proof.json
 zkp ceremony init vote --ptau powers.ptau vote.r1cs tally.r1cs
 zkp ceremony announce vote --ends 3h

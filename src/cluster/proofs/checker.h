@@ -20,6 +20,7 @@
 #include "statement/catalogue_entry.h"
 #include "statement/input_signal.h"
 #include "statement/proof_systems.h"
+#include "statement/public_names.h"
 #include "statement/setup_kind.h"
 #include "statement/statement.h"
 
@@ -56,6 +57,7 @@ struct RecordedKey {
   std::string_view verification_key_json;
   statement::SetupKind label = statement::SetupKind::insecure;
   std::string_view flaw = {};  // Why anybody can forge proofs, if that is known.
+  std::span<const std::string> public_names = {};
 };
 
 // Returns up to `max_bytes` of a stored file from `offset` on.
@@ -81,6 +83,7 @@ struct CheckedKey {
   std::string forgery_reason;  // See KeyJudgement, also for the warnings.
   statement::InputSignals inputs = {};
   std::vector<std::string> warnings = {};
+  statement::PublicNames public_names = {};
 };
 
 // A hash of the values of inputs, which does not depend on their order or spelling. It has no key,

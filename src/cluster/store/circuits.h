@@ -12,6 +12,7 @@
 #include "cluster/store/key_standing.h"
 #include "statement/input_signal.h"
 #include "statement/proof_systems.h"
+#include "statement/public_names.h"
 #include "statement/timing.h"
 
 // The circuits in the store. A registered circuit belongs to a project and has numbered versions,
@@ -55,6 +56,7 @@ struct Circuit {
   // choose the timing of built-in circuits.
   statement::Timing timing = statement::Timing::uniform;
   bool is_unjudged = false;  // Its label comes from earlier rules, and may be too good.
+  statement::PublicNames public_names = {};  // They come from the .sym of a registration.
 };
 
 // Returns the label that users see, and that decides about verdicts. It is `insecure` for every key
@@ -118,7 +120,7 @@ struct KeyDiscard {
 };
 
 // A function that returns one circuit fails with not_found if there is none. The circuits in lists
-// have no verification_key_json and no inputs, because these can be large.
+// have no verification_key_json, inputs or public_names, because these can be large.
 class CircuitStore {
  public:
   virtual ~CircuitStore() = default;
@@ -162,7 +164,7 @@ class CircuitStore {
   // VersionLimits::check() does. If a version with the same three files exists, returns that
   // version instead, clears its failure and sets its wire count. PostgreSQL's driver fails with
   // not_found if a file in limits.file_bytes is not in the ArtifactStore, and otherwise protects
-  // these files from removal. Circuit::references_digest and Circuit::timing are ignored.
+  // these files from removal. The members references_digest, timing and public_names are ignored.
   //
   // The version and its pending tasks get `timing` in the same transaction. Without it, a version
   // that exists keeps its own, and a new one is uniform.
@@ -184,6 +186,9 @@ class CircuitStore {
   // Replaces the input signals of a registered circuit, unless their stored names come from a
   // registration (has_final_names()). Fails with not_found if the circuit does not exist.
   virtual base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) = 0;
+  // Stores the names, unless the version has some. Fails like set_inputs().
+  virtual base::Status set_public_names(const CircuitId& id,
+                                        const statement::PublicNames& names) = 0;
   // Deletes all of the versions or none. Their numbers are never used again, and only
   // deleted_circuit() and AccountStore::holdings() still find them. Their files and finished tasks
   // remain, and their open uploads end. Fails with not_found if a version does not exist, and with

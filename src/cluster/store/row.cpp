@@ -87,6 +87,7 @@ base::Result<Circuit> parse_circuit(const Row& row) {
   circuit.is_revoked = row.flag(18);
   circuit.flaw = row.text(19);
   circuit.is_unjudged = row.flag(20);
+  ZKP_TRY(circuit.public_names, statement::parse_public_names(row.text(21)));
   return circuit;
 }
 

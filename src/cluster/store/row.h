@@ -96,16 +96,17 @@ task::AttemptRecord read_attempt_at(const Row& row, int first_column);
 #define ZKP_STANDING \
   ZKP_IS_REVOKED ", coalesce((SELECT f.flaw FROM version_flaws f WHERE f.id = c.id), '')"
 #define ZKP_IS_UNJUDGED "(SELECT 1 FROM unjudged_versions u WHERE u.id = c.id) IS NOT NULL"
-#define ZKP_CIRCUIT_COLUMNS_WITH(verification_key, inputs)                               \
+#define ZKP_CIRCUIT_COLUMNS_WITH(verification_key, inputs, public_names)                 \
   "c.id, c.ready, c.proven, EXISTS (SELECT 1 FROM circuit_names n "                      \
   "WHERE n.project = c.project AND n.circuit_type = c.circuit_type "                     \
   "AND n.version = c.version), c.circuit_digest, c.key_digest, "                         \
   "c.program_digest, " verification_key                                                  \
   ", c.setup_kind, c.constraint_count, c.memory_bytes, c.failure, c.created_at, " inputs \
   ", c.proof_system, c.wire_count, c.references_digest, c.timing, " ZKP_STANDING         \
-  ", " ZKP_IS_UNJUDGED
-#define ZKP_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json")
-#define ZKP_LISTED_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("''", "'[]'")
+  ", " ZKP_IS_UNJUDGED ", " public_names
+#define ZKP_CIRCUIT_COLUMNS \
+  ZKP_CIRCUIT_COLUMNS_WITH("c.verification_key_json", "c.inputs_json", "c.public_names_json")
+#define ZKP_LISTED_CIRCUIT_COLUMNS ZKP_CIRCUIT_COLUMNS_WITH("''", "'[]'", "'[]'")
 base::Result<Circuit> read_circuit(const Row& row);
 
 #define ZKP_DELETED_CIRCUIT_COLUMNS \

@@ -26,28 +26,13 @@ const Curve* find_curve(const IsWanted& is_wanted) {
   return found != curves().end() ? *found : nullptr;
 }
 
-// Returns the rest of a file from the content of this section on, or nothing if there is no such
-// section. Unlike circom::Container, it accepts a file that ends too early.
-base::ByteView from_section(base::ByteView file, std::uint32_t id) {
-  constexpr std::size_t kHeadBytes = 12;  // The file and each of its sections have such a head.
-  base::ByteView rest = file.subspan(std::min(kHeadBytes, file.size()));
-  while (rest.size() >= kHeadBytes) {
-    const base::ByteView content = rest.subspan(kHeadBytes);
-    if (base::load_le<std::uint32_t>(rest.data()) == id) return content;
-    const auto size = base::load_le<std::uint64_t>(&rest[4]);
-    if (size > content.size()) break;
-    rest = content.subspan(static_cast<std::size_t>(size));
-  }
-  return {};
-}
-
 // Returns the first prime in the header of a file, or nothing if the file has none. A file that is
 // cut off keeps its curve, so that it gets the error, and not the other files of its circuit.
 base::ByteView prime_of(base::ByteView bytes) {
   for (const auto& kind :
        {circom::kZkeyFile, circom::kWtnsFile, circom::kR1csFile, circom::kPtauFile}) {
     if (!base::as_text(bytes).starts_with(kind.magic)) continue;
-    const base::ByteView header = from_section(bytes, kind.magic == "zkey" ? 2 : 1);
+    const base::ByteView header = circom::section_so_far(bytes, kind.magic == "zkey" ? 2 : 1);
     if (header.size() < 4) return {};
     const std::size_t size = base::load_le<std::uint32_t>(header.data());
     return header.subspan(4, std::min(size, header.size() - 4));

@@ -139,6 +139,10 @@ class ProofSystem {
   // Checks, in less memory than a proof takes, that a key is complete and belongs to the constraint
   // system. The subject of an error is the r1cs or the zkey. The check can be cancelled.
   virtual base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const = 0;
+  // Compares only the constraints, as far as the key shows them. That takes a small part of a proof's
+  // time. It fails with the reason `mismatch` if the key was made for other constraints.
+  virtual base::Status check_made_for(base::ByteView r1cs, base::ByteView zkey,
+                                      const Job& job) const = 0;
   // public_count() and verification_key_json() check only a key's header and its sections' sizes.
   virtual base::Result<std::uint32_t> public_count(base::ByteView zkey) const = 0;
   virtual base::Result<std::string> verification_key_json(base::ByteView zkey) const = 0;

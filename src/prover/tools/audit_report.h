@@ -27,7 +27,7 @@ struct AuditedFile {
 
 // The files to audit, each of which is optional. All keys should be the same key.
 struct AuditedFiles {
-  std::vector<AuditedFile> zkeys, verification_keys, contracts;
+  std::vector<AuditedFile> zkeys, verification_keys, contracts, bytecodes;
   std::optional<AuditedFile> r1cs, ptau, sym, wasm;
 };
 

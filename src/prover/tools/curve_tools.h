@@ -2,6 +2,7 @@
 
 #include <span>
 
+#include "base/function_ref.h"
 #include "prover/circom/formats/generic/foreign_file.h"
 #include "prover/circom/formats/generic/r1cs_header.h"
 #include "prover/engine/curve.h"
@@ -49,12 +50,16 @@ class CurveTools {
   virtual base::Result<base::Bytes> import_arkworks_key(base::ByteView key,
                                                         std::optional<base::ByteView> r1cs,
                                                         const Job& job) const = 0;
+  virtual base::Result<base::Bytes> write_compact_key(base::ByteView zkey) const = 0;
 
   // Checks the header of an .r1cs and the sizes of its sections. With `is_for_proofs`, it refuses
   // other primes, and custom gates, with which the constraints prove less than the circuit states.
   virtual base::Result<R1csInfo> read_r1cs_info(base::ByteView r1cs, bool is_for_proofs) const = 0;
   // Reads all constraints, and returns whether the header counts one wire too few.
   virtual base::Result<bool> check_r1cs(base::ByteView r1cs) const = 0;
+  // Calls `visit` with the wires of each constraint other than wire 0, and with whether it is linear.
+  using VisitConstraint = base::FunctionRef<void(std::span<const std::uint32_t>, bool)>;
+  virtual base::Status for_each_constraint(base::ByteView r1cs, VisitConstraint visit) const = 0;
   // Writes the same text as `snarkjs r1cs export json`.
   virtual base::Status export_r1cs_json(base::ByteView r1cs, const base::Append& out) const = 0;
   // Writes the same text as `snarkjs r1cs print`. REQUIRES: `names` has an entry for each wire.

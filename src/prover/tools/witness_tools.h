@@ -28,6 +28,11 @@ struct ExplanationTexts {
 using FindSources =
     std::function<std::vector<explain::SourceFile>(const std::string& file, std::uint32_t line)>;
 
+struct WireValue {
+  std::uint32_t wire;
+  math::Uint256 value;
+};
+
 // The constraints of an .r1cs in memory.
 class Constraints {
  public:
@@ -37,6 +42,11 @@ class Constraints {
   // invalid_argument if the witness has the wrong size, or does not begin with 1.
   virtual base::Result<std::optional<std::size_t>> find_unsatisfied(
       const circom::Witness& witness) const = 0;
+  // Looks for a satisfying witness in which these wires have these values, and all other inputs those
+  // of `honest`. Finding none proves nothing. REQUIRES: `honest` satisfies the constraints.
+  [[nodiscard]] virtual std::optional<circom::Witness> forge(const circom::Witness& honest,
+                                                             std::span<const WireValue> changes,
+                                                             const std::stop_token& stop) const = 0;
   // Returns the error for a witness that breaks this constraint.
   [[nodiscard]] virtual base::Error unsatisfied(std::size_t constraint) const = 0;
   // These fail unless the program or the symbols come from the same run of circom as the .r1cs.

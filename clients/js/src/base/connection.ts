@@ -28,6 +28,8 @@ export interface Settings extends Partial<Connection>, InputOptions, VerifyOptio
 export interface NetworkProof extends ProofResult {
   circuit: string;
   taskId: string;
+  /** The public signals by their names, such as `root` or `path[2]`, if the circuit was registered with its .sym. */
+  namedSignals?: Record<string, string>;
   /** The worker's signed record, for verifyReceipt(). It is missing if the network signs no receipts. */
   receipt?: string;
   /** It is true if the circuit's key was revoked. Do not rely on such a proof. */

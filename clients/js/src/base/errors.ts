@@ -132,3 +132,9 @@ export function reading<Result>(subject: Subject, result: Promise<Result>): Prom
 /** An error in the content of a file. */
 export const faultIn = (subject: Subject, reason: Reason, message: string): Error =>
   blamed(new Error(message), { reason, subject });
+
+/** The error for a file whose SHA-256 is not the one that the application has named. */
+export const notPinnedFile = (name: string, got: string, wanted: string): ZkpError =>
+  new ZkpError("invalid_argument", `${name} is damaged, or is another file: its SHA-256 is ${got}, want ${wanted}`, {
+    reason: "damaged_file",
+  });

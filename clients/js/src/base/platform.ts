@@ -51,7 +51,7 @@ export interface NativeProver {
 
 /** See src/bindings/c/for_javascript.h. */
 export type LibraryFunction =
-  `zkp_js_${"verification_key" | "calldata" | "export" | "check_proof" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
+  `zkp_js_${"verification_key" | "calldata" | "solidity_call" | "export" | "check_proof" | "judge_key" | "judge_zkey" | "split" | "combine"}`;
 
 /**
  * The short calls of libzkp, in this process. What the library refuses fails with the code `native`. `curve` is that of the
@@ -125,6 +125,8 @@ export interface Platform {
   inheritedTiming?(): Timing | undefined;
   /** The string that stands for a URL object in the functions below. */
   pathOf(url: string): string;
+  /** Returns a file that the functions below read only if it has this SHA-256, in lower-case hexadecimal digits. */
+  pinned(file: string, sha256: string): string | Uint8Array;
   /** The file as a blob, which need not be in memory. A string is a path in Node, and a URL in browsers. */
   open(file: string): Promise<Blob>;
   /** The same for files that are too large for a blob. */

@@ -26,7 +26,14 @@ export interface NamedFile {
 }
 
 export type OutputFile = string | URL | MemoryFile | PagedFile | NamedFile;
-export type InputFile = OutputFile | Uint8Array | ArrayBuffer;
+
+/** A file that is refused unless it has this SHA-256, in hexadecimal digits. In Node, `url` is a path. */
+export interface PinnedFile {
+  url: string | URL;
+  sha256: string;
+}
+
+export type InputFile = OutputFile | PinnedFile | Uint8Array | ArrayBuffer;
 
 /** Only programs of circom 0.5 call these functions. They get the numbers of signals and components. */
 export interface WitnessTrace {

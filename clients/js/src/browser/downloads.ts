@@ -1,5 +1,8 @@
 // Downloads files as streams, and stores keys in the Cache API for later visits if the browser allows it.
-import { blamed } from "../base/errors.js";
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
+
+import { blamed, notPinnedFile } from "../base/errors.js";
 import { readPieces } from "../formats/unpack.js";
 import type { CacheSource, Source } from "../provers/wasm/host.js";
 
@@ -10,15 +13,30 @@ function failDownload(error: unknown): never {
   throw (error as Error)?.name === "AbortError" ? error : blamed(error, { reason: "download_failed" });
 }
 
-/** The stream of pieces ends only after `storing` has settled. */
+// A file's hash travels in the fragment of its URL, which no server sees. So all caches tell the pinned file from others.
+const PIN = "#sha256=";
+export const withPin = (url: string, digits: string): string => url.split("#")[0] + PIN + digits;
+
+const forget = (url: string) => Promise.all([KEYS, CACHES].map((name) => inStore(name, (store) => store.delete(url, { ignoreVary: true }))));
+
+/** The stream of pieces ends only after `storing` has settled. It fails at its end if `name` pins another file. */
 function responseToSource(name: string, response: Response, storing?: Promise<unknown>): Source {
+  const [url, pin] = name.split(PIN);
   async function* pieces(): AsyncGenerator<Uint8Array> {
+    const hash = pin ? sha256.create() : undefined;
     try {
-      if (response.body) yield* readPieces(response.body);
+      for await (const piece of response.body ? readPieces(response.body) : []) {
+        hash?.update(piece);
+        yield piece;
+      }
     } catch (error) {
       failDownload(error);
     }
     await storing;
+    const got = hash && bytesToHex(hash.digest());
+    if (!got || got === pin) return;
+    await forget(url);
+    throw notPinnedFile(url, got, pin);
   }
   return { name, sizeBytes: Number(response.headers.get("Content-Length")) || undefined, pieces: pieces() };
 }
@@ -30,7 +48,11 @@ async function get(url: string, init?: RequestInit): Promise<Response> {
 }
 
 export async function downloadBlob(url: string): Promise<Blob> {
-  return (await get(url)).blob().catch(failDownload);
+  const response = await get(url);
+  if (!url.includes(PIN)) return response.blob().catch(failDownload);
+  const pieces: BlobPart[] = [];
+  for await (const piece of responseToSource(url, response).pieces) pieces.push(piece as BlobPart);
+  return new Blob(pieces);
 }
 
 export async function download(url: string, signal: AbortSignal): Promise<Source> {
@@ -59,9 +81,7 @@ export async function openStoredKey(url: string, signal: AbortSignal): Promise<S
     if (current && responseVersion(current) === responseVersion(stored)) return responseToSource(url, stored);
   }
   const response = await get(url, { cache: "no-store", signal });
-  if (stored && responseVersion(response) !== responseVersion(stored)) {
-    await Promise.all([KEYS, CACHES].map((name) => inStore(name, (store) => store.delete(url, { ignoreVary: true }))));
-  }
+  if (stored && responseVersion(response) !== responseVersion(stored)) await forget(url);
   const store = responseVersion(response) && (await inStore(KEYS, async (store) => store));
   const storing = store ? store.put(url, response.clone()).catch(() => {}) : undefined;
   return responseToSource(url, response, storing);
@@ -72,7 +92,7 @@ export async function openCache(keyUrl: string): Promise<CacheSource | undefined
   const stored = await inStore(CACHES, (store) => store.match(keyUrl));
   if (!stored) return undefined;
   const referencesDigest = stored.headers.get(REFERENCES_HEADER) || undefined;
-  return { ...responseToSource(`the stored cache of ${keyUrl}`, stored), referencesDigest };
+  return { ...responseToSource(`the stored cache of ${keyUrl.split(PIN)[0]}`, stored), referencesDigest };
 }
 
 export async function storeCache(keyUrl: string, exportCache: () => Promise<Uint8Array>, referencesDigest = ""): Promise<void> {

@@ -6,7 +6,7 @@ import { WasmProver } from "../provers/wasm/prover.js";
 import { lenderOf } from "../snarkjs/curve/borrowed_curve.js";
 import { foundBy } from "../snarkjs/curve/finder.js";
 import { useLenders } from "../snarkjs/curve/global_curve.js";
-import { downloadBlob } from "./downloads.js";
+import { downloadBlob, withPin } from "./downloads.js";
 import { browserHost, whyNoWasm } from "./wasm.js";
 
 // SubtleCrypto is faster than JavaScript, but needs all of a file in memory.
@@ -18,6 +18,7 @@ const findWasm = () => (whyNoWasm() ? undefined : (wasm ??= new WasmProver(brows
 const browser: Platform = {
   setting: () => undefined,
   pathOf: (url) => url,
+  pinned: withPin,
   open: downloadBlob,
   versionOf: async (file) => file,
   async writeSecret() {

@@ -7,6 +7,7 @@ import os from "node:os";
 import { optionalRequire } from "../provers/node/packages.js";
 import { endAs } from "./child.js";
 import { failure, serve, type Call } from "./host/calls.js";
+import { killChild, runChild } from "./host/children.js";
 import { files, removeUnfinishedFiles } from "./host/files.js";
 import { hashes } from "./host/hashes.js";
 import { withSlashes } from "./host/paths.js";
@@ -23,6 +24,7 @@ interface Module {
 const forCommands = process.platform === "win32" ? withSlashes : (words: string[]) => words;
 
 function endBy(signal: NodeJS.Signals): void {
+  killChild();
   removeUnfinishedFiles();
   process.removeAllListeners(signal);
   endAs(signal);
@@ -36,6 +38,7 @@ function catchSignals(): void {
     if (isStopping) endBy(signal);
     isStopping = true;
     commands._zkp_request_stop!();
+    killChild();
   };
   process.on("SIGINT", stop).on("SIGTERM", stop).on("SIGHUP", endBy);
   // To end by this signal would dump the memory, which has secrets.
@@ -44,8 +47,9 @@ function catchSignals(): void {
 
 /** Returns the size of the value, also if it does not fit. */
 function environment(name: string, buffer: Buffer): number {
-  const value = name === "TMPDIR" ? forCommands([os.tmpdir()])[0] : process.env[name];
-  if (value === undefined) throw failure("ENOENT");
+  const given = name === "TMPDIR" ? os.tmpdir() : process.env[name];
+  if (given === undefined) throw failure("ENOENT");
+  const value = ["TMPDIR", "PATH", "ZKP_CIRCOM"].includes(name) ? forCommands(given.split(";")).join(";") : given;
   buffer.write(value);
   return Buffer.byteLength(value);
 }
@@ -60,6 +64,7 @@ const functions = {
       throw error;
     }),
   catchSignals,
+  runChild,
   environment,
   random: (buffer: Buffer) => void randomFillSync(buffer),
   cores: () => os.availableParallelism(),

@@ -3,7 +3,7 @@
 import { concatBytes } from "@noble/hashes/utils.js";
 
 import { platform } from "../base/platform.js";
-import type { InputFile, MemoryFile, NamedFile, OutputFile, PagedFile, ZKArtifact } from "../base/types.js";
+import type { InputFile, MemoryFile, NamedFile, OutputFile, PagedFile, PinnedFile, ZKArtifact } from "../base/types.js";
 
 const PAGE_BYTES = 2 ** 22;
 const FILE_TYPES = new Set<unknown>(["mem", "bigMem", "file"]);
@@ -44,16 +44,25 @@ export function pathIn(file: unknown): string | undefined {
   return bytes ? new TextDecoder().decode(bytes) : pathIn(fileName);
 }
 
+const isPinned = (file: unknown): file is PinnedFile => classTag(file) === "Object" && "url" in (file as object);
+
+function pinnedArtifact({ url, sha256 }: PinnedFile): ZKArtifact {
+  const [path, digits] = [pathIn(url), /^(?:sha256:|0x)?([0-9a-f]{64})$/i.exec(String(sha256))?.[1]];
+  if (path === undefined || !digits) throw new TypeError("expected {url, sha256} with a URL or a path, and with 64 hexadecimal digits");
+  return platform().pinned(path, digits.toLowerCase());
+}
+
 /** Whether the value is meant as a file. Its content may still be missing. */
 export const isFile = (value: unknown): value is InputFile =>
-  pathIn(value) !== undefined || bytesIn(value) !== undefined || FILE_TYPES.has(fileType(value));
+  pathIn(value) !== undefined || bytesIn(value) !== undefined || (isPinned(value) && "sha256" in value) || FILE_TYPES.has(fileType(value));
 
 /** The path or the bytes of a file. */
 export function artifactOf(file: InputFile): ZKArtifact {
+  if (isPinned(file)) return pinnedArtifact(file);
   const data = (file as MemoryFile | undefined)?.data;
   const artifact = pathIn(file) ?? bytesIn(file) ?? bytesIn(data) ?? joined(data);
   if (artifact !== undefined) return artifact;
-  const forms = 'a path, a URL, a Uint8Array, {type: "mem", data}, {type: "bigMem", data} or {type: "file", fileName}';
+  const forms = 'a path, a URL, a Uint8Array, {url, sha256}, {type: "mem", data}, {type: "bigMem", data} or {type: "file", fileName}';
   const got = typeof fileType(file) === "string" ? `{type: "${fileType(file)}"} without its content` : classTag(file);
   throw new TypeError(`expected ${forms}, got ${got}`);
 }

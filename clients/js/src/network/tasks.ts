@@ -41,7 +41,7 @@ export interface Task {
   key_revoked?: boolean;
   expires_at?: string;
   /** The result of a share has only `answer`. */
-  result?: { proof: ProofResult["proof"]; public_signals: string[]; answer?: string; receipt?: string };
+  result?: { proof: ProofResult["proof"]; public_signals: string[]; named_signals?: Record<string, string>; answer?: string; receipt?: string };
   error?: Blame & { code: string; message: string };
   /** Why a pending task has no worker. */
   waiting?: { code: string; message: string };
@@ -70,12 +70,13 @@ export function optionsAndLabels({ priority, deadlineSeconds, labels }: TaskOpti
 
 export function proofOf(task: Task): NetworkProof {
   const { result, circuit, task_id, key_revoked: keyRevoked, expires_at: expiresAt } = task;
-  const { proof, public_signals: publicSignals, receipt } = result!;
+  const { proof, public_signals: publicSignals, named_signals: namedSignals, receipt } = result!;
   return {
     proof,
     publicSignals,
     circuit,
     taskId: task_id,
+    ...(namedSignals && { namedSignals }),
     ...(receipt && { receipt }),
     ...(keyRevoked && { keyRevoked }),
     ...(expiresAt && { expiresAt }),

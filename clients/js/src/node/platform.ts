@@ -9,6 +9,7 @@ import { absolutePath, readRange } from "../provers/node/files.js";
 import { findLibrary, findNative, whyNoAddon } from "../provers/node/native.js";
 import { checkReplaceable, writeSecret } from "../provers/node/outputs.js";
 import { whyNoModule } from "../provers/wasm/module.js";
+import { readPinned } from "./pinned.js";
 import { verifyReceipt } from "./receipt.js";
 import { findSnarkjs } from "./snarkjs.js";
 import { inheritedSettings, inheritedTiming, shareSettings } from "./threads.js";
@@ -19,6 +20,7 @@ export const node: Platform = {
   inheritedSettings,
   inheritedTiming,
   pathOf: (url) => fileURLToPath(url),
+  pinned: readPinned,
   async open(file) {
     await stat(file); // Its error names the file.
     return fs.openAsBlob(file); // It does not read the file yet.

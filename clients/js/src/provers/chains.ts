@@ -4,7 +4,8 @@ import { hexToBytes } from "@noble/hashes/utils.js";
 import { BN254, curveNamed, curveOf } from "../base/curves.js";
 import { blamed, unknownCurve } from "../base/errors.js";
 import { library } from "../base/platform.js";
-import type { Groth16Proof, KeyOptions, Logger, PublicSignals, VerificationKey } from "../base/types.js";
+import type { ProofBySystem, System } from "../base/systems.js";
+import type { Groth16Proof, KeyOptions, Logger, ProofResult, PublicSignals, VerificationKey } from "../base/types.js";
 import { refuseFlaws } from "./flaws.js";
 import { withDecimals } from "./verify.js";
 
@@ -89,4 +90,25 @@ export async function exportFor(
   if (fault) throw blamed(new TypeError(fault), { reason: "wrong_arguments" });
   const { verification_key: key, proof, public_signals: signals } = await exportAsJson(String(target), given, logger);
   return { ...(key && { verificationKey: withBytes(key) }), ...(proof && { proof: withBytes(proof), publicSignals: withBytes(signals!) }) };
+}
+
+type Word = `0x${string}`;
+
+/** A call of `verifyProof` in the Solidity verifier. */
+export interface Calldata {
+  /** The function, such as "verifyProof(uint256[24],uint256[1])". */
+  signature: string;
+  /** Spread these into the call, as in `verifier.verifyProof(...calldata.arguments)`. */
+  arguments: (Word[] | Word[][])[];
+  /** The ABI encoding of the arguments, for a contract that takes a proof as bytes and calls `abi.decode`. */
+  encoded: Word;
+  /** The function's selector and that encoding: the data of a transaction. */
+  data: Word;
+}
+
+/** Takes the result of `fullProve` of any proof system. It checks that the points are in their groups, but verifies nothing. */
+export async function exportCalldata({ proof, publicSignals }: ProofResult<ProofBySystem[System]>): Promise<Calldata> {
+  const json = await (await library()).call("zkp_js_solidity_call", [proof, publicSignals].map(encodeJson), curveOf(proof));
+  const { signature, arguments: values, encoded, data } = JSON.parse(new TextDecoder().decode(json));
+  return { signature, arguments: values, encoded, data };
 }

@@ -13,6 +13,7 @@ class NetworkResult(Result):
     """A proof, with the version of the circuit that it is for, such as "vote@2", and the worker's receipt if it signs any.
 
     If `key_revoked` is true, do not rely on the proof. From `expires_at` on, a time in RFC 3339, the network may delete it.
+    `named_signals` has the public signals by their names, if the circuit was registered with its .sym.
     """
 
     circuit: str
@@ -20,6 +21,7 @@ class NetworkResult(Result):
     receipt: str | None
     key_revoked: bool = False
     expires_at: str | None = None
+    named_signals: dict[str, str] | None = None
 
 
 @dataclass(frozen=True)
@@ -58,6 +60,7 @@ def result_of(task: dict[str, Any]) -> NetworkResult:
         result.get("receipt"),
         task.get("key_revoked", False),
         task.get("expires_at"),
+        result.get("named_signals"),
     )
 
 

@@ -34,6 +34,9 @@ pub struct Completed {
     /// The proof and its public signals.
     #[serde(flatten)]
     pub proved: Proved,
+    /// The public signals by their names, if the circuit was registered with its `.sym`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub named_signals: Option<BTreeMap<String, String>>,
     /// The version that the proof is for, such as `vote@2`.
     pub circuit: String,
     /// The id of the task.
@@ -95,6 +98,7 @@ struct Outcome {
     /// The answer to a share of private proving has no proof.
     #[serde(flatten)]
     proved: Option<Proved>,
+    named_signals: Option<BTreeMap<String, String>>,
     receipt: Option<String>,
 }
 
@@ -103,6 +107,7 @@ impl Task {
         let outcome = self.result.as_ref()?;
         Some(Completed {
             proved: outcome.proved.clone()?,
+            named_signals: outcome.named_signals.clone(),
             circuit: self.circuit.clone(),
             task_id: self.task_id.clone(),
             receipt: outcome.receipt.clone(),

@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/audit_output.h"
 #include "apps/zkp/shared/circuit_check.h"
 #include "apps/zkp/shared/commands.h"
@@ -13,6 +14,7 @@
 #include "apps/zkp/shared/files_to_verify.h"
 #include "base/json/json_text.h"
 #include "prover/circom/formats/generic/json_kind.h"
+#include "prover/tools/solidity/bytecode.h"
 #include "prover/tools/solidity/key_in_contract.h"
 
 namespace zkp::apps {
@@ -84,11 +86,9 @@ base::Status add_file(audit::AuditedFile file, Kind kind, audit::AuditedFiles& f
   if (files::serves_as(kind, Kind::wasm)) return only(files.wasm);
   if (files::serves_as(kind, Kind::zkey)) kind = Kind::zkey;
   if (kind != Kind::zkey && kind != Kind::json && kind != Kind::solidity) {
-    return wrong_file(
-        file.name,
-        fmt::format(
-            "want a .zkey, a key in JSON, Solidity, an .r1cs, a .ptau, a .sym or a .wasm, got {}",
-            files::describe(kind)));
+    return wrong_file(file.name, fmt::format("want a .zkey, a key in JSON, Solidity, bytecode, an "
+                                             ".r1cs, a .ptau, a .sym or a .wasm, got {}",
+                                             files::describe(kind)));
   }
   if (kind == Kind::json) ZKP_CHECK(refuse_proof_or_list(file));
   (kind == Kind::zkey   ? files.zkeys
@@ -115,8 +115,34 @@ const prover::engine::Curve& curve_to_audit(const audit::AuditedFiles& files) {
   return other ? engine::curve_of_file(other->bytes) : engine::default_curve();
 }
 
-base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
+// Opens a text with the bytecode of a contract, and returns nothing for any other file.
+std::optional<UserFile> open_bytecode(const std::string& path) {
+  if (std::error_code none; !std::filesystem::is_regular_file(path, none)) return std::nullopt;
+  auto file = UserFile::open(path, Kind::json);
+  if (!file.ok() || file->bytes().size() > solidity::kMaxContractBytes ||
+      !solidity::Bytecode::parse(file->text()))
+    return std::nullopt;
+  return *std::move(file);
+}
+
+// Replaces the name of a project's circuit by its files.
+base::Status expand_name(AuditArguments& arguments, const cli::Environment& environment) {
+  for (auto path = arguments.paths.begin(); path != arguments.paths.end(); ++path) {
+    ZKP_TRY(const auto circuit, build_if_named(*path, Needed::key, environment));
+    if (!circuit) continue;
+    const project::BuiltFiles& built = circuit->built;
+    arguments.paths.insert(arguments.paths.erase(path),
+                           {circuit->key().string(), built.r1cs.string(), built.sym.string(),
+                            built.wasm.string(), built.contract.string()});
+    if (arguments.accepted.empty()) arguments.accepted = circuit->accepted.string();
+    break;
+  }
+  return {};
+}
+
+base::Result<audit::Report> audit_paths(AuditArguments arguments,
                                         const cli::Environment& environment) {
+  ZKP_CHECK(expand_name(arguments, environment));
   std::vector<UserFile> opened;
   std::deque<std::string> converted;
   std::vector<std::string> of_other_provers;
@@ -124,6 +150,10 @@ base::Result<audit::Report> audit_paths(const AuditArguments& arguments,
   std::set<std::filesystem::path> seen;
   for (const std::string& path : arguments.paths) {
     if (!seen.insert(std::filesystem::path(path).lexically_normal()).second) continue;
+    if (auto code = open_bytecode(path)) {
+      files.bytecodes.push_back({path, opened.emplace_back(*std::move(code)).bytes()});
+      continue;
+    }
     ZKP_TRY(auto foreign, read_foreign_key(path));
     if (foreign) {
       const std::string& json = converted.emplace_back(*std::move(foreign));
@@ -171,7 +201,7 @@ void add_audit_command(CLI::App& app, cli::Chosen& chosen) {
         command
             .add_option("files", arguments.paths,
                         "Of one circuit, in any order: .zkey, verification key, Solidity verifier, "
-                        ".r1cs, .ptau, .sym, .wasm")
+                        "deployed bytecode, .r1cs, .ptau, .sym, .wasm, or its name in a project")
             ->type_name("FILE")
             ->required();
         command.add_flag("--strict", arguments.strict,

@@ -4,12 +4,15 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/audit_output.h"
 #include "apps/zkp/shared/ceremony.h"
 #include "apps/zkp/shared/circuit_check.h"
+#include "apps/zkp/shared/circuit_size.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/key_warnings.h"
+#include "apps/zkp/shared/witness_files.h"
 #include "base/text/host.h"
 #include "ceremony/backup.h"
 #include "ceremony/beacon.h"
@@ -75,15 +78,49 @@ std::pair<std::string, std::string> name_and_path(const std::string& argument) {
   return {name.substr(0, name.rfind(".r1cs")), argument};
 }
 
-base::Status create_ceremony(const ceremony::CeremonyPlan& plan, const InitArguments& arguments,
-                             const cli::Environment& environment) {
+struct CeremonyCircuit {
+  std::string name;
+  FilesToCheck files;
+  R1csFile r1cs;
+  std::optional<UserFile> wasm = {};
+};
+
+// The record cannot be corrected, so a program is left out if it may be of other constraints.
+std::optional<UserFile> open_program_of(const std::string& path, const R1csFile& r1cs) {
+  const std::string found = find_wasm_file(path);
+  auto wasm = UserFile::open(found, Kind::wasm);
+  const auto program = wasm.ok() ? read_program(*wasm) : wasm.error();
+  if (program.ok() && (*program)->wire_count() == r1cs.header.wire_count &&
+      &(*program)->curve() == &r1cs.tools.curve() && !is_clearly_older(found, path))
+    return *std::move(wasm);
+  if (!found.empty())
+    cli::warn({found,
+               "it is not published, because it is not from the run of circom that wrote " + path});
+  return std::nullopt;
+}
+
+base::Result<CeremonyCircuit> open_circuit(const std::string& argument,
+                                           const InitArguments& arguments,
+                                           const cli::Environment& environment) {
+  const auto [name, path] = name_and_path(argument);
+  FilesToCheck files{.r1cs = path, .accepted = arguments.accepted};
+  ZKP_TRY(const auto built, build_if_named(path, Needed::constraints, environment));
+  if (built) files.r1cs = built->built.r1cs.string();
+  if (built && files.accepted.empty()) files.accepted = built->accepted.string();
+  ZKP_TRY(auto r1cs, R1csFile::open(files.r1cs));
+  auto wasm = open_program_of(files.r1cs, r1cs);
+  return CeremonyCircuit{name, std::move(files), std::move(r1cs), std::move(wasm)};
+}
+
+base::Status create_ceremony(const ceremony::CeremonyPlan& plan,
+                             const std::deque<CeremonyCircuit>& circuits,
+                             const InitArguments& arguments, const cli::Environment& environment) {
   ZKP_CHECK(ceremony::check_plan(plan, arguments.folder));
   cli::ProgressLine progress("init");
   const prover::Job job = watched_job(environment, progress);
   ZKP_TRY(auto report, ceremony::audit_plan(plan, arguments.trusts_powers, job));
-  for (const auto& [name, r1cs] : plan.circuits)
-    ZKP_CHECK(audit_circuit({.r1cs = r1cs.name, .accepted = arguments.accepted}, r1cs.bytes, job,
-                            report));
+  for (const CeremonyCircuit& circuit : circuits)
+    ZKP_CHECK(audit_circuit(circuit.files, circuit.r1cs.bytes(), job, report));
   progress.end();
   for (const auto& finding : report.findings) {
     if (finding.severity == tools::audit::Severity::error && !arguments.allows_insecure) {
@@ -102,6 +139,12 @@ base::Status create_ceremony(const ceremony::CeremonyPlan& plan, const InitArgum
         report.public_powers.empty()
             ? "none of the public files that zkp knows, so contributors must trust its makers"
             : report.public_powers);
+  }
+  for (const CeremonyCircuit& circuit : circuits) {
+    if (circuit.wasm)
+      fmt::print("{0}: its witness program is published as {0}.wasm.\n", circuit.name);
+    for (const std::string& advice : advice_on_size(circuit.r1cs))
+      fmt::print("{}: {}\n", circuit.name, advice);
   }
   fmt::print(
       "The ceremony is in {0}. Next:\n"
@@ -125,7 +168,7 @@ base::Status init(const InitArguments& arguments, const cli::Environment& enviro
                             .description = arguments.description,
                             .curve = tools->curve(),
                             .power = arguments.power},
-                           arguments, environment);
+                           {}, arguments, environment);
   }
   if (arguments.ptau.empty() || arguments.circuits.empty()) {
     return wrong_arguments(
@@ -143,13 +186,14 @@ base::Status init(const InitArguments& arguments, const cli::Environment& enviro
     ZKP_TRY(auto key, UserFile::open(path, Kind::zkey));
     plan.keys.push_back({path, keys.emplace_back(std::move(key)).bytes()});
   }
-  std::deque<R1csFile> files;
+  std::deque<CeremonyCircuit> circuits;
   for (const std::string& argument : arguments.circuits) {
-    const auto [name, path] = name_and_path(argument);
-    ZKP_TRY(auto r1cs, R1csFile::open(path));
-    plan.circuits.push_back({name, {path, files.emplace_back(std::move(r1cs)).bytes()}});
+    ZKP_TRY(auto opened, open_circuit(argument, arguments, environment));
+    const auto& [name, files, r1cs, wasm] = circuits.emplace_back(std::move(opened));
+    plan.circuits.push_back(
+        {name, {files.r1cs, r1cs.bytes()}, wasm ? wasm->bytes() : base::ByteView()});
   }
-  base::Status created = create_ceremony(plan, arguments, environment);
+  base::Status created = create_ceremony(plan, circuits, arguments, environment);
   if (created.ok() || created.error().reason != base::Reason::unprepared_powers) return created;
   return base::Error{
       created.error().code,
@@ -395,8 +439,10 @@ void add_commands(CLI::App& ceremony, cli::Chosen& chosen) {
       "Make the folder of a ceremony for some circuits, or for powers of tau",
       [](CLI::App& command, InitArguments& arguments) {
         declare_folder(command, arguments.folder);
-        auto* const circuits = command.add_option(
-            "circuits", arguments.circuits, "Constraint systems: FILE.r1cs, or NAME=FILE.r1cs");
+        auto* const circuits =
+            command.add_option("circuits", arguments.circuits,
+                               "Circuits of a project, or FILE.r1cs, or NAME=FILE.r1cs. A .wasm "
+                               "beside the file or in NAME_js is published too");
         auto* const ptau =
             command.add_option("--ptau", arguments.ptau, "Powers of tau, prepared (.ptau)");
         auto* const power =

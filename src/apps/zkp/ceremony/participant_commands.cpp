@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/audit_output.h"
 #include "apps/zkp/shared/ceremony.h"
 #include "apps/zkp/shared/commands.h"
@@ -88,7 +89,15 @@ base::Result<ceremony::Evidence::NamedReceipt> read_receipt(const std::string& a
 
 void declare_circuits(CLI::App& command, std::vector<std::string>& circuits) {
   command.add_option("--r1cs", circuits,
-                     "Circuits that you have compiled, which the ceremony must be for");
+                     "Circuits that you have compiled, or their names in your project. The "
+                     "ceremony must be for them");
+}
+
+base::Status resolve_circuits(std::vector<std::string>& circuits,
+                              const cli::Environment& environment) {
+  for (std::string& circuit : circuits)
+    ZKP_CHECK(resolve_name(circuit, &project::BuiltFiles::r1cs, environment));
+  return {};
 }
 
 struct EvidenceArguments {
@@ -98,8 +107,9 @@ struct EvidenceArguments {
   bool trusts_powers = false, is_strict = false;
 };
 
-base::Result<prover::tools::audit::Report> verify(const EvidenceArguments& arguments,
+base::Result<prover::tools::audit::Report> verify(EvidenceArguments arguments,
                                                   const cli::Environment& environment) {
+  ZKP_CHECK(resolve_circuits(arguments.circuits, environment));
   OwnFiles own;
   ceremony::Evidence evidence{.trusts_powers = arguments.trusts_powers};
   for (const std::string& argument : arguments.receipts) {
@@ -207,7 +217,8 @@ base::Result<std::string> read_link() {
   return base::to_string(text.reveal());
 }
 
-base::Status contribute(const ContributeArguments& arguments, const cli::Environment& environment) {
+base::Status contribute(ContributeArguments arguments, const cli::Environment& environment) {
+  ZKP_CHECK(resolve_circuits(arguments.circuits, environment));
   std::string text = arguments.place.text;
   if (text == "-") {
     ZKP_TRY(text, read_link());

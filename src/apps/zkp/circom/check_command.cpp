@@ -3,7 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "apps/zkp/circom/check_output.h"
+#include "apps/zkp/project/build_steps.h"
+#include "apps/zkp/project/circuit_names.h"
+#include "apps/zkp/shared/check_output.h"
 #include "apps/zkp/shared/circuit_check.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/witness_files.h"
@@ -54,18 +56,6 @@ void declare_circuit_check(CLI::App& command, CircuitCheckArguments& arguments) 
   declare_sources(command, arguments.sources);
 }
 
-std::optional<tools::explain::SignalPlace> place_of(
-    const CircuitFinding& finding, std::span<const tools::explain::SourceFile> sources) {
-  if (finding.failed_line)
-    return find_line(sources, finding.failed_line->definition, finding.failed_line->line);
-  auto own = find_signal(sources, finding.signal);
-  if (own && own->is_hint) return own;
-  for (const std::string& signal : finding.copied_signals) {
-    if (auto place = find_signal(sources, signal); place && place->is_hint) return place;
-  }
-  return own;
-}
-
 constexpr std::string_view kEvidencePrefix = "finding-";
 
 void remove_earlier_evidence(const std::string& folder, const ShownCheck& shown) {
@@ -108,6 +98,13 @@ base::Status save_witnesses(const CircuitCheckArguments& arguments, std::size_t 
 base::Result<std::string> check_and_show(CircuitCheckArguments arguments,
                                          const cli::Environment& environment) {
   FilesToCheck& files = arguments.files;
+  ZKP_TRY(const auto circuit, build_if_named(files.r1cs, Needed::constraints, environment));
+  if (circuit) {
+    files.r1cs = circuit->built.r1cs.string();
+    files.examples = example_inputs_of(*circuit);
+    if (files.accepted.empty()) files.accepted = circuit->accepted.string();
+    arguments.sources = sources_of(*circuit);
+  }
   files.options.time_limit = std::chrono::seconds(arguments.time_limit_s);
   std::vector<std::string> read = files.inputs;
   for (const std::string& path : {files.r1cs, files.sym, files.wasm, files.accepted}) {

@@ -2,6 +2,8 @@
 // snarkjs' order.
 #include <fmt/format.h>
 
+#include "apps/zkp/project/build_steps.h"
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/timing.h"
@@ -48,7 +50,8 @@ base::Status save_witness(cli::OutputFiles& out, const prover::engine::WitnessPr
   });
 }
 
-base::Status calculate(const CalculateArguments& arguments, const cli::Environment& environment) {
+base::Status calculate(CalculateArguments arguments, const cli::Environment& environment) {
+  ZKP_CHECK(resolve_name(arguments.files.wasm, &project::BuiltFiles::wasm, environment));
   base::keep_memory_for_one_proof();
   ZKP_TRY(auto out,
           cli::OutputFiles::open({{arguments.witness, Kind::wtns, base::kPrivateFileMode}},
@@ -147,6 +150,13 @@ class Debugger {
 // Implements `wtns debug`. Every calculation makes the checks that snarkjs makes only here.
 // Programs of circom 2 cannot be traced, so --get, --set and --trigger have no effect.
 base::Status debug_witness(DebugArguments arguments, const cli::Environment& environment) {
+  ZKP_TRY(const auto circuit,
+          build_if_named(arguments.files.wasm, Needed::constraints, environment));
+  if (circuit) {
+    arguments.files.wasm = circuit->built.wasm.string();
+    arguments.r1cs = circuit->built.r1cs.string();
+    arguments.sources = sources_of(*circuit);
+  }
   if (arguments.sym.empty()) arguments.sym = find_sym_file(arguments.files.wasm);
   std::vector<cli::Output> outputs;
   if (!arguments.is_dry_run)
@@ -216,7 +226,13 @@ void say_circuit_as_snarkjs(const circom::R1csHeader& system, const prover::engi
                "  Custom Gates:   false", kRule, "> Checking witness correctness"});
 }
 
-base::Status check(const CheckArguments& arguments, const cli::Environment& /*environment*/) {
+base::Status check(CheckArguments arguments, const cli::Environment& environment) {
+  ZKP_TRY(const auto circuit, build_if_named(arguments.r1cs, Needed::constraints, environment));
+  if (circuit) {
+    arguments.r1cs = circuit->built.r1cs.string();
+    arguments.sources = sources_of(*circuit);
+  }
+  if (circuit && arguments.sym == circuit->name) arguments.sym = circuit->built.sym.string();
   ZKP_TRY(const auto r1cs, R1csFile::open(arguments.r1cs));
   const circom::R1csHeader& system = r1cs.header;
   ZKP_TRY_FILE(const auto constraints, arguments.r1cs,
@@ -311,6 +327,7 @@ void add_wtns_commands(CLI::App& app, cli::Chosen& chosen) {
         declare_sources(command, arguments.sources);
       },
       check);
+  add_signal_commands(*group, chosen);
   cli::add_command<ExportWitnessArguments>(
       *cli::add_command_group(*group, "export", "Export a witness"), chosen, "json",
       "Write all values of a witness, also the private ones, as JSON",

@@ -7,6 +7,7 @@
 
 #include "apps/zkp/client/network_names.h"
 #include "apps/zkp/client/task_result.h"
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/key_warnings.h"
@@ -225,8 +226,33 @@ base::Status warn_of_timing(const CircuitOptions& options, const Uploads& upload
                               environment.stop);
 }
 
+// Without --wasm, the files are those of the project's circuit with this name.
+base::Status complete_files(CircuitOptions& options, const cli::Environment& environment) {
+  const auto missing = [](const char* text) {
+    return base::Error{base::ErrorCode::invalid_argument, text, base::Reason::wrong_arguments};
+  };
+  if (options.wasm.empty()) {
+    ZKP_TRY(const auto manifest, project::Manifest::find());
+    if (!manifest) return missing("--wasm and --zkey are required outside of a project");
+    ZKP_TRY(const project::ProjectCircuit* circuit, manifest->circuit_named(options.name));
+    ZKP_CHECK(build_alone(*manifest, *circuit,
+                          options.zkey.empty() ? Needed::key : Needed::constraints, environment));
+    const project::BuiltFiles& built = circuit->built;
+    for (const auto& [option, path] : {std::pair(&options.wasm, built.wasm),
+                                       {&options.zkey, circuit->key()},
+                                       {&options.r1cs, built.r1cs},
+                                       {&options.sym, built.sym}}) {
+      if (option->empty()) *option = path.string();
+    }
+  }
+  if (options.zkey.empty()) return missing("--zkey is required");
+  return options.ptau.empty() || !options.r1cs.empty() ? base::Status()
+                                                       : missing("--ptau requires --r1cs");
+}
+
 // Uploads the files. With an example input, also waits for the trial proof.
-base::Status add(const CircuitOptions& options, const cli::Environment& environment) {
+base::Status add(CircuitOptions options, const cli::Environment& environment) {
+  ZKP_CHECK(complete_files(options, environment));
   ZKP_TRY(const cluster::client::ApiClient api, cluster::client::ApiClient::open(options.api));
   ZKP_TRY(const Uploads uploads, open_uploads(options));
   if (!options.input.empty()) {
@@ -311,22 +337,22 @@ base::Status revoke_circuit(const CircuitOptions& options, const cli::Environmen
 void declare_add(CLI::App& command, CircuitOptions& options) {
   declare_name(command, options,
                "The circuit's name: a letter, then letters, digits, '_', '-' or '.'");
-  auto* r1cs = command.add_option(
+  command.add_option(
       "--r1cs", options.r1cs,
       "Constraint system (.r1cs). The network compares the key with it, but the linear constraints "
       "of a Groth16 key only on the trial's witness. --ptau checks them all");
-  command.add_option("--wasm", options.wasm, "Witness program (.wasm)")->required();
-  command.add_option("--zkey", options.zkey, "Proving key (.zkey) for Groth16, PLONK or FFLONK")
-      ->required();
-  auto* ptau =
-      command
-          .add_option("--ptau", options.ptau,
-                      "Powers of tau (.ptau). Verifies the key's ceremony before the upload, like "
-                      "`zkp zkey verify`. Needs --r1cs")
-          ->needs(r1cs);
-  command.add_option("--sym", options.sym,
-                     "Symbols (.sym) with the names of the inputs. Without it, the names come from "
-                     "--inputs or from the first task");
+  command.add_option("--wasm", options.wasm,
+                     "Witness program (.wasm). Without it, all files are those of the project's "
+                     "circuit with this name");
+  command.add_option("--zkey", options.zkey, "Proving key (.zkey) for Groth16, PLONK or FFLONK");
+  auto* ptau = command.add_option(
+      "--ptau", options.ptau,
+      "Powers of tau (.ptau). Verifies the key's ceremony before the upload, like "
+      "`zkp zkey verify`. Needs --r1cs");
+  command.add_option(
+      "--sym", options.sym,
+      "Symbols (.sym) with the names of the inputs and the public signals. Without it, the "
+      "inputs' names come from --inputs or from the first task");
   command.add_option("--inputs", options.input,
                      "Example input (JSON) for a trial proof; the circuit is available after it");
   auto* reference =
@@ -386,9 +412,9 @@ void add_circuit_commands(CLI::App& app, cli::Chosen& chosen) {
       *group, chosen, "use", "Change the version that a circuit's name refers to",
       [](CLI::App& command, CircuitOptions& options) {
         declare_name(command, options, "Name and version, such as vote@2");
-        command.add_flag(
-            "--force", options.force,
-            "Allow a key with which somebody can forge proofs to replace a better one");
+        command.add_flag("--force", options.force,
+                         "Allow a version that moves public signals, or whose key is worse because "
+                         "somebody can forge proofs with it");
         declare_server(command, options);
       },
       use);

@@ -1,9 +1,11 @@
-// The command `zkp export`, which writes keys and proofs in the bytes of other chains.
+// The command `zkp export`, which writes keys and proofs in the bytes of other chains, and keys for pages.
 #include <string>
 #include <vector>
 
 #include <fmt/format.h>
 
+#include "apps/zkp/export/web_export.h"
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/calldata.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/files.h"
@@ -147,6 +149,8 @@ base::Result<ExportFiles> read_export_files(const std::vector<std::string>& path
   return files;
 }
 
+constexpr std::string_view kWebTarget = "web";
+
 struct ChainExportArguments {
   std::string target, folder;
   std::string options;  // Each has a comma before it, as target_named() reads them.
@@ -172,8 +176,14 @@ base::Status save_bytes(const nlohmann::ordered_json& exported,
   return out.save({contents.begin(), contents.end()});
 }
 
-base::Status export_for_chain(const ChainExportArguments& arguments,
-                              const cli::Environment& environment) {
+base::Status export_for_chain(ChainExportArguments arguments, const cli::Environment& environment) {
+  if (arguments.target == kWebTarget) {
+    if (!arguments.options.empty())
+      return wrong_arguments("the options for points are only for chains");
+    return export_for_web(arguments.files, arguments.folder, environment);
+  }
+  for (std::string& path : arguments.files)
+    ZKP_CHECK(resolve_name(path, &project::BuiltFiles::development_key, environment));
   ZKP_TRY(const chains::Target target, chains::target_named(arguments.target + arguments.options));
   ZKP_TRY(const ExportFiles files,
           read_export_files(arguments.files, arguments.allow_insecure_setup));
@@ -193,27 +203,29 @@ base::Status export_for_chain(const ChainExportArguments& arguments,
 
 void add_export_command(CLI::App& app, cli::Chosen& chosen) {
   cli::add_command<ChainExportArguments>(
-      app, chosen, "export", "Print a Groth16 key and proof in the bytes of another chain",
+      app, chosen, "export",
+      "Write a compact Groth16 key for pages, or print a key and a proof for another chain",
       [](CLI::App& command, ChainExportArguments& arguments) {
-        command.add_option("--for", arguments.target, "One of " + chains::target_names())
+        command.add_option("--for", arguments.target, "web, or one of " + chains::target_names())
             ->type_name("TARGET")
             ->required()
             ->check([](const std::string& name) {
               const auto target = chains::target_named(name);
-              return target.ok() ? "" : target.error().message;
+              return target.ok() || name == kWebTarget ? "" : target.error().message;
             });
         command
             .add_option("files", arguments.files,
                         "A key (JSON or .zkey), a proof and its public signals, or all three, in "
                         "any order. One file may have both a proof and its signals, as a task "
-                        "or the result of fullProve has. - is standard input")
+                        "or the result of fullProve has. - is standard input. For the web: a .zkey "
+                        "and its .wasm, or a circuit's name")
             ->type_name("FILE")
             ->check(cli::refuse_empty)
             ->capture_default_str();
         command
             .add_option("--output", arguments.folder,
                         "Also write the bytes to verification_key.bin, proof.bin and public.bin in "
-                        "this folder")
+                        "this folder. For the web: the folder for its files")
             ->type_name("FOLDER")
             ->check(cli::refuse_empty);
         add_insecure_setup_option(command, arguments.allow_insecure_setup);

@@ -50,15 +50,18 @@ std::string names_of_flags(int flags) {
 
 int get_status(const char* function, Argument file, struct stat* status) {
   struct {
-    std::uint64_t mode, size, device, inode, modified_ns;
+    std::uint64_t mode, size, device, inode, modified_ns, changed_ns;
   } got{};
   if (call(function, {file, piece_at(&got, sizeof got)}) < 0) return -1;
-  constexpr std::uint64_t kSecond = 1'000'000'000;
+  const auto time_of = [](std::uint64_t ns) {
+    constexpr std::uint64_t kSecond = 1'000'000'000;
+    return timespec{static_cast<time_t>(ns / kSecond), static_cast<long>(ns % kSecond)};
+  };
   *status = {.st_dev = static_cast<dev_t>(got.device),
              .st_mode = static_cast<mode_t>(got.mode),
              .st_size = static_cast<off_t>(got.size),
-             .st_mtim = {static_cast<time_t>(got.modified_ns / kSecond),
-                         static_cast<long>(got.modified_ns % kSecond)},
+             .st_mtim = time_of(got.modified_ns),
+             .st_ctim = time_of(got.changed_ns),
              .st_ino = got.inode};
   return 0;
 }
@@ -127,7 +130,7 @@ ssize_t readlink(const char* path, char* target, size_t size) {  // Flawfinder: 
   return call("readlink", {path, piece_at(target, size)});
 }
 
-int remove(const char* path) { return unlink(path); }
+int remove(const char* path) { return call("remove", {path}); }
 int mkdir(const char* path, mode_t mode) { return call("mkdir", {path, mode}); }
 char* getcwd(char* buffer, size_t size) { return real_path(".", buffer, size); }
 char* realpath(const char* path, char* buffer) {  // Flawfinder: ignore

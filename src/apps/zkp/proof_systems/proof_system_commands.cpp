@@ -4,10 +4,12 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/calldata.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/files_to_verify.h"
 #include "apps/zkp/shared/key_warnings.h"
+#include "apps/zkp/shared/named_signals.h"
 #include "apps/zkp/shared/timing.h"
 #include "apps/zkp/shared/witness_files.h"
 #include "base/os/proof_memory.h"
@@ -44,11 +46,24 @@ struct ProofArguments {
   std::string zkey, proof = "proof.json", public_signals = "public.json";
   unsigned threads = 0;
   Timing timing = Timing::uniform;
+  statement::PublicNames names = {};  // If there are any, the public signals are shown with them.
 
   [[nodiscard]] std::vector<cli::Output> outputs() const {
     return {{proof, Kind::json}, {public_signals, Kind::json}};
   }
 };
+
+void show_signals(const ProofArguments& arguments, std::string_view json, std::FILE* stream) {
+  const auto values = cli::Json::parse(json, nullptr, false);
+  if (arguments.names.empty() || values.size() != arguments.names.size()) return;
+  cli::Json::object_t named;
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    named.emplace_back(arguments.names[i], values[i]);
+    if (!cli::has_report())
+      fmt::print(stream, "{} = {}\n", arguments.names[i], values[i].get<std::string>());
+  }
+  cli::report("named_signals", std::move(named));
+}
 
 // Runs `prove` with a progress line, and saves the proof. `origin` is the file that the witness is
 // read or calculated from, which errors name.
@@ -71,6 +86,7 @@ base::Status save_proof(
     ZKP_CHECK(
         out.save({base::as_bytes(proof->proof_json), base::as_bytes(proof->public_signals_json)}));
     cli::report("timing", std::string(name_of(job.timing)));
+    show_signals(arguments, proof->public_signals_json, out.messages());
     if (arguments.system == "fflonk") {
       cli::say_as_snarkjs(out.messages(), {"FFLONK PROVER STARTED", "FFLONK PROVER FINISHED"});
     }
@@ -90,7 +106,8 @@ struct ProveArguments : ProofArguments {
   std::string witness = "witness.wtns";
 };
 
-base::Status prove(const ProveArguments& arguments, const cli::Environment& environment) {
+base::Status prove(ProveArguments arguments, const cli::Environment& environment) {
+  ZKP_CHECK(resolve_name(arguments.zkey, &project::BuiltFiles::development_key, environment));
   base::keep_memory_for_one_proof();
   ZKP_TRY(auto out, cli::OutputFiles::open(arguments.outputs(), {arguments.zkey, arguments.witness},
                                            environment.stop));
@@ -116,6 +133,7 @@ base::Status prove(const ProveArguments& arguments, const cli::Environment& envi
 
 struct FullProveArguments : ProofArguments {
   WitnessFiles files;
+  const CLI::Option* zkey_option = nullptr;
 };
 
 base::Status full_prove(const FullProveArguments& arguments, const cli::Environment& environment) {
@@ -130,14 +148,26 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
   engine::OneShotKey one_shot(arguments.zkey, arguments.timing, arguments.threads, cache,
                               arguments.files.wasm);
   // The key is checked while this thread calculates the witness.
-  const auto load = [&] { return one_shot.load(zkey.bytes(), arguments.system); };
+  base::Status freshness;
+  const auto load = [&] {
+    auto loaded = one_shot.load(zkey.bytes(), arguments.system);
+    const prover::Job job{.kernels = environment.kernels,
+                          .random = environment.random,
+                          .stop = environment.stop,
+                          .threads = arguments.threads};
+    if (loaded.ok()) freshness = one_shot.refuse_if_stale(zkey.bytes(), job);
+    return loaded;
+  };
   const auto key = std::async(std::launch::async, load).share();
   ZKP_TRY(auto read, read_witness_files(arguments.files));
   one_shot.beside().use_for(*read.program);
   ZKP_CHECK(make_uniform_or_warn(*read.program, read.wasm.bytes(), arguments.files.wasm,
                                  arguments.timing, environment.stop));
+  const std::uint32_t wire_count = read.program->wire_count();
   const auto await_key = [&]() -> base::Result<const prover::systems::LoadedKey*> {
     if (!key.get().ok()) return about_file(arguments.zkey, key.get().error());
+    // Other numbers of wires get an error of their own, which scripts look for.
+    if (wire_count == (*key.get())->wire_count()) ZKP_CHECK(freshness);
     flaws.warn_if_unsafe();
     warn_if_unused(one_shot.beside(), **key.get());
     return key.get()->get();
@@ -161,6 +191,42 @@ base::Status full_prove(const FullProveArguments& arguments, const cli::Environm
                          return arguments.files.add_culprit(proof.error());
                        }));
   finish_with(one_shot, **key.get());
+  return {};
+}
+
+// A name stands for both the program and the key, so the outputs may come one argument earlier.
+base::Status full_prove_by_name_or_paths(FullProveArguments arguments,
+                                         const cli::Environment& environment) {
+  ZKP_TRY(const auto circuit, build_if_named(arguments.files.wasm, Needed::key, environment));
+  if (!circuit) {
+    ZKP_CHECK(resolve_name(arguments.zkey, &project::BuiltFiles::development_key, environment));
+    return full_prove(arguments, environment);
+  }
+  arguments.files.wasm = circuit->built.wasm.string();
+  const bool has_other_key = *arguments.zkey_option && arguments.zkey != circuit->name;
+  if (has_other_key && (arguments.zkey.ends_with(".json") || arguments.zkey == "-")) {
+    if (arguments.proof != ProofArguments{}.proof) arguments.public_signals = arguments.proof;
+    arguments.proof = arguments.zkey;
+  } else if (has_other_key) {
+    return full_prove(arguments, environment);
+  }
+  arguments.zkey = circuit->key().string();
+  return full_prove(arguments, environment);
+}
+
+base::Status prove_in_project(FullProveArguments arguments, const cli::Environment& environment) {
+  ZKP_TRY(const auto manifest, find_project());
+  ZKP_TRY(const project::ProjectCircuit* circuit, manifest.circuit_named(arguments.files.wasm));
+  ZKP_CHECK(build_alone(manifest, *circuit, Needed::key, environment));
+  arguments.files.wasm = circuit->built.wasm.string();
+  arguments.zkey = circuit->key().string();
+  ZKP_TRY(const auto r1cs, R1csFile::open(circuit->built.r1cs.string()));
+  ZKP_TRY(arguments.names,
+          read_names_of_public_signals(circuit->built.sym.string(), r1cs.header.public_count()));
+  ZKP_CHECK(full_prove(arguments, environment));
+  cli::say_as_zkp(stderr, {fmt::format("The proof is valid{}. It is in {} and {}",
+                                       circuit->own_key.empty() ? " under the development key" : "",
+                                       arguments.proof, arguments.public_signals)});
   return {};
 }
 
@@ -244,7 +310,9 @@ base::Result<statement::JsonProof> read_proof_files(const VerifyArguments& argum
   return statement::JsonProof{second, first};
 }
 
-base::Status verify_files(const VerifyArguments& arguments, const cli::Environment& environment) {
+base::Status verify_files(VerifyArguments arguments, const cli::Environment& environment) {
+  ZKP_CHECK(resolve_name(arguments.verification_key, &project::BuiltFiles::verification_key,
+                         environment));
   ZKP_TRY(const std::string key_json,
           arguments.target.empty()
               ? read_as_json(arguments.verification_key, base::Subject::verification_key)
@@ -322,10 +390,11 @@ void add_system_group(CLI::App& app, cli::Chosen& chosen, const SystemGroup& def
                                "Inputs (JSON), - for standard input");
         cli::add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
         cli::add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
+        arguments.zkey_option = command.get_option("zkey");
         declare_proof(command, arguments);
         add_reduce_inputs_option(command, arguments.files.reduce_inputs);
       },
-      full_prove);
+      full_prove_by_name_or_paths);
   cli::add_command<VerifyArguments>(
       group, chosen, "verify", "Verify a proof; exit status 0 if it is valid",
       [defaults](CLI::App& command, VerifyArguments& arguments) {
@@ -353,6 +422,21 @@ void add_system_group(CLI::App& app, cli::Chosen& chosen, const SystemGroup& def
 }
 
 }  // namespace
+
+void add_prove_command(CLI::App& app, cli::Chosen& chosen) {
+  cli::add_command<FullProveArguments>(
+      app, chosen, "prove", "Build a project's circuit, make a proof and verify it",
+      [](CLI::App& command, FullProveArguments& arguments) {
+        command.add_option("circuit", arguments.files.wasm, "A circuit of zkp.toml")
+            ->type_name("NAME")
+            ->required();
+        cli::add_file_argument(command, "input", arguments.files.input,
+                               "Inputs (JSON), - for standard input");
+        declare_proof(command, arguments);
+        add_reduce_inputs_option(command, arguments.files.reduce_inputs);
+      },
+      prove_in_project);
+}
 
 void add_proof_system_commands(CLI::App& app, cli::Chosen& chosen) {
   constexpr SystemGroup kGroups[] = {

@@ -2,8 +2,10 @@
 #include <algorithm>
 #include <bit>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/ceremony.h"
 #include "apps/zkp/shared/circuit_check.h"
+#include "apps/zkp/shared/circuit_size.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
 #include "apps/zkp/shared/key_warnings.h"
@@ -59,6 +61,7 @@ base::Status set_up_for_development(const SetupArguments& arguments, const std::
   progress.end();
   warn_of_circuit(arguments.r1cs, r1cs, environment);
   cli::say(out.messages(), {sizes_text(zkey, r1cs.header)});
+  if (!cli::has_report()) cli::say_as_zkp(stderr, advice_on_size(r1cs));
   cli::say_warning(
       "zkp: ",
       "this is a development key: whoever made it could forge proofs. For production, pass "
@@ -126,7 +129,8 @@ base::Status refuse_hidden_flaws(base::ByteView ptau, std::string_view system) {
   return about(base::Subject::ptau, check_safe_for(systems::KeyUse::verdict, *flaws));
 }
 
-base::Status set_up(const SetupArguments& arguments, const cli::Environment& environment) {
+base::Status set_up(SetupArguments arguments, const cli::Environment& environment) {
+  ZKP_CHECK(resolve_name(arguments.r1cs, &project::BuiltFiles::r1cs, environment));
   if (arguments.has_ceremony && arguments.zkey.empty() && is_path_of_new_key(arguments.ptau)) {
     return set_up_for_development(arguments, arguments.ptau, environment);
   }
@@ -171,6 +175,7 @@ base::Status set_up(const SetupArguments& arguments, const cli::Environment& env
       "`zkp zkey contribute` before you use it",
       base::Reason::unsafe_key);
   cli::report_hash("circuit", result.circuit_hash);
+  if (!cli::has_report()) cli::say_as_zkp(stderr, advice_on_size(r1cs));
   cli::say_as_zkp(out.messages(), {sizes_text(zkey, r1cs.header),
                                    hash_text("Circuit Hash: ", result.circuit_hash)});
   cli::say_as_snarkjs(out.messages(), setup_entries(result.circuit_hash));

@@ -19,13 +19,6 @@ std::string given_or_found(const std::string& given, std::initializer_list<std::
   return found == usual.end() ? "" : *found;
 }
 
-// circom writes the .wasm last, but a checkout or a copy can write it a moment earlier.
-bool is_clearly_older(const std::string& path, const std::string& other) {
-  std::error_code error;
-  return std::filesystem::last_write_time(path, error) + std::chrono::seconds(2) <
-         std::filesystem::last_write_time(other, error);
-}
-
 base::Result<tools::check::CircuitReport> check_with(const FilesToCheck& files, base::ByteView r1cs,
                                                      const prover::Job& job) {
   const tools::CurveTools& tools = tools_of_file(r1cs);
@@ -52,6 +45,11 @@ base::Result<tools::check::CircuitReport> check_with(const FilesToCheck& files, 
     ZKP_TRY(auto values, read_input_file(tools.curve(), file, path, files.reduce_inputs));
     inputs.push_back({path, std::move(values)});
   }
+  for (const std::string& json : program ? files.examples : std::vector<std::string>()) {
+    auto values = tools.curve().read_inputs(json, {});
+    if (values.ok() && program->calculate(*values, {.stop = job.stop}).ok())
+      inputs.push_back({"the inputs of a test", *std::move(values)});
+  }
   circuit.inputs = inputs;
   return about_inputs({{base::Subject::r1cs, files.r1cs},
                        {base::Subject::sym, files.sym},
@@ -65,6 +63,19 @@ std::string with_advice(const tools::check::CircuitFinding& finding) {
 
 }  // namespace
 
+std::string find_wasm_file(const std::string& r1cs) {
+  const std::filesystem::path beside(with_extension(r1cs, "wasm"));
+  const auto in_folder =
+      beside.parent_path() / (beside.stem().string() + "_js") / beside.filename();
+  return given_or_found("", {in_folder.string(), beside.string()});
+}
+
+bool is_clearly_older(const std::string& path, const std::string& other) {
+  std::error_code error;
+  return std::filesystem::last_write_time(path, error) + std::chrono::seconds(2) <
+         std::filesystem::last_write_time(other, error);
+}
+
 void add_accepted_option(CLI::App& command, std::string& path) {
   command
       .add_option("--accepted", path,
@@ -76,18 +87,14 @@ void add_accepted_option(CLI::App& command, std::string& path) {
 base::Result<tools::check::CircuitReport> check_circuit(const FilesToCheck& given,
                                                         base::ByteView r1cs,
                                                         const prover::Job& job) {
-  const std::filesystem::path path(with_extension(given.r1cs, "wasm"));
-  const std::filesystem::path in_folder =
-      path.parent_path() / (path.stem().string() + "_js") / path.filename();
   FilesToCheck files = given;
   files.sym = given_or_found(given.sym, {with_extension(given.r1cs, "sym")});
-  if (!given.options.is_quick)
-    files.wasm = given_or_found(given.wasm, {in_folder.string(), path.string()});
+  if (!given.options.is_quick && given.wasm.empty()) files.wasm = find_wasm_file(given.r1cs);
   if (files.wasm.empty() && !files.inputs.empty()) {
     return base::Error{
         base::ErrorCode::invalid_argument,
-        fmt::format("--inputs needs the witness program, and there is no {}: add --wasm",
-                    in_folder.string()),
+        fmt::format("--inputs needs the witness program, and there is none beside {}: add --wasm",
+                    given.r1cs),
         base::Reason::wrong_arguments};
   }
   while (true) {

@@ -10,10 +10,17 @@ struct FilesToCheck {
   // If these are empty, the files are looked for where circom puts them.
   std::string sym = {}, wasm = {};
   std::vector<std::string> inputs = {};
+  std::vector<std::string> examples =
+      {};  // Further inputs, as JSON. Those without a witness are left out.
   bool reduce_inputs = false;
   std::string accepted = {};  // The file with accepted findings, if there is one.
   tools::check::SearchLimits options = {};
 };
+
+// Returns the path of the witness program where circom puts it, or beside the .r1cs, or else an empty text.
+std::string find_wasm_file(const std::string& r1cs);
+// circom writes the .wasm last, but a checkout or a copy can write it a moment earlier.
+bool is_clearly_older(const std::string& path, const std::string& other);
 
 void add_accepted_option(CLI::App& command, std::string& path);
 

@@ -6,10 +6,13 @@ namespace zkp::apps {
 
 // Each function adds its commands to its first argument. Parsing the command line stores the
 // selected one in `chosen`. REQUIRES: `chosen` outlives the parsing.
+void add_project_commands(CLI::App& app, cli::Chosen& chosen);
+void add_prove_command(CLI::App& app, cli::Chosen& chosen);
 void add_proof_system_commands(CLI::App& app, cli::Chosen& chosen);
 void add_setup_command(CLI::App& proof_system, cli::Chosen& chosen);
 void add_zkey_commands(CLI::App& app, cli::Chosen& chosen);
 void add_wtns_commands(CLI::App& app, cli::Chosen& chosen);
+void add_signal_commands(CLI::App& wtns, cli::Chosen& chosen);
 void add_key_ceremony_commands(CLI::App& zkey, cli::Chosen& chosen);
 // REQUIRES: `zkey` already has the group `export`.
 void add_key_exchange_commands(CLI::App& zkey, cli::Chosen& chosen);
@@ -21,8 +24,11 @@ void add_file_commands(CLI::App& app, cli::Chosen& chosen);
 void add_audit_command(CLI::App& app, cli::Chosen& chosen);
 void add_export_command(CLI::App& app, cli::Chosen& chosen);
 
-// Adds the commands that work on local files. The WebAssembly build has only these.
+// Adds the commands that work on local files, under their titles. The WebAssembly build has only these.
 inline void add_commands_for_files(CLI::App& app, cli::Chosen& chosen) {
+  add_project_commands(app, chosen);
+  for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; }))
+    command->group("Work in a project");
   add_proof_system_commands(app, chosen);
   add_zkey_commands(app, chosen);
   add_wtns_commands(app, chosen);
@@ -31,9 +37,9 @@ inline void add_commands_for_files(CLI::App& app, cli::Chosen& chosen) {
   add_file_commands(app, chosen);
   add_audit_command(app, chosen);
   add_export_command(app, chosen);
-  for (const char* name : {"groth16", "plonk", "fflonk", "zkey", "wtns", "powersoftau", "r1cs",
-                           "file", "audit", "export"}) {
-    cli::add_report_option(*app.get_subcommand(name));
+  for (CLI::App* command : app.get_subcommands([](CLI::App*) { return true; })) {
+    if (command->get_group() == "Commands") command->group("Work with files, like snarkjs");
+    cli::add_report_option(*command);
   }
 }
 

@@ -2,6 +2,7 @@
 // ceremony. Their arguments are in snarkjs' order.
 #include <fmt/format.h>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/ceremony.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/curve_tools.h"
@@ -145,7 +146,8 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
   return {};
 }
 
-base::Status verify_key(const VerifyKeyArguments& arguments, const cli::Environment& environment) {
+base::Status verify_key(VerifyKeyArguments arguments, const cli::Environment& environment) {
+  ZKP_CHECK(resolve_name(arguments.origin, &project::BuiltFiles::r1cs, environment));
   ZKP_TRY(const auto r1cs, R1csFile::open(arguments.origin));
   return verify_against(ceremony_of(r1cs.tools), KeyCeremony::Origin::circuit, r1cs.bytes(),
                         arguments, environment);

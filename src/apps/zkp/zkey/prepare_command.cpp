@@ -1,6 +1,7 @@
 // The command `zkp zkey prepare`, which makes the cache of a key.
 #include <fmt/format.h>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/files.h"
 #include "apps/zkp/shared/key_warnings.h"
@@ -89,6 +90,12 @@ base::Result<std::string> output_path(const PrepareArguments& arguments) {
 
 base::Status prepare_key(PrepareArguments arguments, const cli::Environment& environment) {
   namespace engine = prover::engine;
+  ZKP_TRY(const auto circuit, build_if_named(arguments.zkey, Needed::key, environment));
+  if (circuit) {
+    arguments.zkey = circuit->key().string();
+    arguments.r1cs = circuit->built.r1cs.string();
+    arguments.wasm = circuit->built.wasm.string();
+  }
   ZKP_TRY(const std::string path, output_path(arguments));
   ZKP_TRY(arguments.timing,
           statement::timing_of_preparation(

@@ -1,12 +1,15 @@
 // The commands of `zkp zkey export` that write the files for verifying proofs.
 #include <fmt/format.h>
 
+#include "apps/zkp/project/circuit_names.h"
 #include "apps/zkp/shared/calldata.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/files.h"
 #include "apps/zkp/shared/files_to_verify.h"
 #include "apps/zkp/shared/key_warnings.h"
+#include "apps/zkp/shared/named_signals.h"
 #include "prover/engine/systems.h"
+#include "prover/tools/chains/solidity_call.h"
 #include "prover/tools/solidity/contract.h"
 
 namespace zkp::apps {
@@ -15,7 +18,8 @@ namespace {
 namespace engine = prover::engine;
 
 struct ExportArguments {
-  std::string zkey = "circuit_final.zkey", out;
+  std::string zkey = "circuit_final.zkey", out, sym;
+  tools::solidity::ContractOptions contract;
   bool allow_insecure_setup = false;
 };
 
@@ -52,8 +56,9 @@ struct KeyToExport {
   std::optional<UserFile> zkey;
 };
 
-base::Status export_verification_key(const ExportArguments& arguments,
+base::Status export_verification_key(ExportArguments arguments,
                                      const cli::Environment& environment) {
+  ZKP_CHECK(resolve_name(arguments.zkey, &project::BuiltFiles::development_key, environment));
   const cli::Output output{.path = arguments.out, .kind = Kind::json, .is_verification_key = true};
   ZKP_TRY(auto out, cli::OutputFiles::open({output}, {arguments.zkey}, environment.stop));
   ZKP_TRY(const auto key, KeyToExport::read(arguments.zkey));
@@ -62,15 +67,30 @@ base::Status export_verification_key(const ExportArguments& arguments,
   return key.save(engine::marked_verification_key(key.json, flaws), out);
 }
 
-base::Status export_solidity_verifier(const ExportArguments& arguments,
+base::Status export_solidity_verifier(ExportArguments arguments,
                                       const cli::Environment& environment) {
+  tools::solidity::ContractOptions& options = arguments.contract;
+  ZKP_CHECK(options.check());
+  ZKP_TRY(const auto circuit, build_if_named(arguments.zkey, Needed::key, environment));
+  if (circuit) {
+    arguments.zkey = circuit->key().string();
+    arguments.sym = circuit->built.sym.string();
+    if (options.name.empty()) options.name = circuit->contract.name;
+    if (options.implements.empty()) options.implements = circuit->contract.implements;
+  }
   ZKP_TRY(auto out, cli::OutputFiles::open({{arguments.out, Kind::solidity}}, {arguments.zkey},
                                            environment.stop));
   ZKP_TRY(const auto key, KeyToExport::read(arguments.zkey));
   ZKP_TRY(const auto flaws,
           require_safe_key(arguments.zkey, key.evidence(), prover::systems::KeyUse::verifier,
                            arguments.allow_insecure_setup));
-  ZKP_CHECK(key.save(tools::solidity::contract_for(key.json, texts_of(flaws)), out));
+  statement::PublicNames names;
+  if (!arguments.sym.empty()) {
+    ZKP_TRY(names,
+            read_names_of_public_signals(arguments.sym, cli::Json::parse(key.json).at("nPublic")));
+    options.signals = names;
+  }
+  ZKP_CHECK(key.save(tools::solidity::contract_for(key.json, texts_of(flaws), options), out));
   if (key.system.name() == "fflonk") {
     cli::say_as_snarkjs(out.messages(), {"FFLONK EXPORT SOLIDITY VERIFIER STARTED",
                                          "FFLONK EXPORT SOLIDITY VERIFIER FINISHED"});
@@ -80,6 +100,7 @@ base::Status export_solidity_verifier(const ExportArguments& arguments,
 
 struct CalldataArguments {
   std::string first = "public.json", proof = "proof.json";
+  std::string form = "text";
 };
 
 // Like snarkjs, this also writes a proof with wrong points, because tests of contracts need that.
@@ -99,15 +120,23 @@ base::Result<std::string> calldata_with_warnings(const statement::JsonProof& pro
   return calldata;
 }
 
+// Returns the object of chains::solidity_call(). For wrong points, it has only snarkjs' text.
+base::Result<cli::Json> call_of(const statement::JsonProof& proof, const CalldataArguments& paths) {
+  ZKP_TRY(const std::string text, calldata_with_warnings(proof, paths));
+  auto call = tools::chains::solidity_call(proof);
+  if (!call.ok() && paths.form == "text") return cli::Json{{"text", text}};
+  return about_file(paths.proof, std::move(call));
+}
+
 // The first file has the public signals, and may have the proof too.
-base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) {
+base::Result<cli::Json> calldata_of_files(const CalldataArguments& arguments) {
   ZKP_TRY(const std::string first, read_as_json(arguments.first, base::Subject::public_signals));
   ZKP_TRY_FILE(const auto both, arguments.first, find_proof(first));
   if (both && !both->public_signals_json.empty()) {
     if (arguments.proof != CalldataArguments{}.proof && arguments.proof != arguments.first) {
       cli::warn({arguments.proof, "it is ignored, because the first file has a proof too"});
     }
-    return calldata_with_warnings(*both, {arguments.first, arguments.first});
+    return call_of(*both, {arguments.first, arguments.first, arguments.form});
   }
   const auto second = read_as_json(arguments.proof, base::Subject::proof);
   const engine::Curve& curve = engine::curve_of_json(second.ok() ? *second : "");
@@ -117,13 +146,18 @@ base::Result<std::string> calldata_of_files(const CalldataArguments& arguments) 
     return about_file(arguments.first, signals.error());
   if (!second.ok()) return second.error();
   const statement::JsonProof proof{.proof_json = *second, .public_signals_json = first};
-  return calldata_with_warnings(proof, arguments);
+  return call_of(proof, arguments);
 }
 
 base::Status export_solidity_calldata(const CalldataArguments& arguments, const cli::Environment&) {
-  ZKP_TRY(const std::string calldata, calldata_of_files(arguments));
-  cli::report("calldata", calldata);
-  if (!cli::has_report()) fmt::print("{}\n", calldata);
+  ZKP_TRY(const cli::Json call, calldata_of_files(arguments));
+  cli::report("calldata", call["text"]);
+  for (const char* member : {"signature", "arguments", "encoded", "data"}) {
+    if (call.contains(member)) cli::report(member, call[member]);
+  }
+  const cli::Json& wanted = call[arguments.form];
+  if (!cli::has_report())
+    fmt::print("{}\n", wanted.is_string() ? wanted.get<std::string>() : wanted.dump());
   return {};
 }
 
@@ -149,6 +183,14 @@ void add_zkey_commands(CLI::App& app, cli::Chosen& chosen) {
       "Write a Solidity contract that verifies a key's proofs",
       [=](CLI::App& command, ExportArguments& arguments) {
         declare("verifier.sol")(command, arguments);
+        command.add_option("--name", arguments.contract.name,
+                           "The contract's name (default: that of snarkjs)");
+        command
+            .add_option("--implements", arguments.contract.implements,
+                        "An interface with verifyProof: NAME for ./NAME.sol, or FILE:NAME")
+            ->type_name("NAME");
+        command.add_option("--sym", arguments.sym,
+                           "Symbols: add constants with the places of the public signals");
         add_insecure_setup_option(command, arguments.allow_insecure_setup);
       },
       export_solidity_verifier);
@@ -160,6 +202,14 @@ void add_zkey_commands(CLI::App& app, cli::Chosen& chosen) {
             "Public signals (JSON), or without `proof` a task with both, as `zkp proof "
             "status ID --json` prints it; - for standard input");
         cli::add_file_argument(command, "proof", arguments.proof, "Proof (JSON)");
+        command
+            .add_option(
+                "--as", arguments.form,
+                "text like snarkjs, arguments as JSON arrays, encoded for their ABI bytes, or "
+                "data for those after the function's selector")
+            ->type_name("FORM")
+            ->check(CLI::IsMember({"text", "arguments", "encoded", "data"}))
+            ->capture_default_str();
       },
       export_solidity_calldata);
   add_key_exchange_commands(*group, chosen);

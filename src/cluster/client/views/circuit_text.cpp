@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "cluster/client/views/views.h"
+#include "statement/public_names.h"
 
 namespace zkp::cluster::client {
 namespace {
@@ -88,6 +89,8 @@ std::string describe_circuit(const Json& circuit, std::size_t width) {
   const bool has_none = circuit.contains("has_references") && !flag_at(circuit, "has_references");
   table.add_value("References", has_none ? "none" : text_at(circuit, "references_digest"));
   table.add_value("Not checked", text_at(circuit, "not_checked"));
+  const auto names = statement::parse_public_names(list_at(circuit, "public_signals").dump());
+  if (names.ok()) table.add_value("Public signals", statement::list_public_names(*names));
   add_inputs(circuit, table);
   table.add_value("Trial task", text_at(circuit, "trial_task"));
   table.add_value("Trial", text_at(circuit, "trial_problem"));

@@ -98,7 +98,13 @@ std::string describe_task(const Json& task, std::size_t width) {
   add_attempts(task, table);
   table.add_value("Trace", text_at(task, "trace_id"));
   table.add_value("Proof system", text_at(member_at(result, "proof"), "protocol"));
-  table.add_value("Public signals", joined(list_at(result, "public_signals")));
+  const Json& named = member_at(result, "named_signals");
+  std::string title = "Public signals";  // Only the first row has the title.
+  if (!named.is_object()) table.add_value(title, joined(list_at(result, "public_signals")));
+  for (const auto& [name, value] : named.items()) {
+    if (value.is_string())
+      table.add({std::exchange(title, ""), name + " = " + value.get<std::string>()});
+  }
   return table.text(width);
 }
 

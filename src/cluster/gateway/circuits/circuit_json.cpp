@@ -48,6 +48,7 @@ nlohmann::ordered_json circuit_json(const store::Circuit& circuit) {
   json["curve"] = statement::curve_of(circuit.proof_system);
   if (circuit.id.registered() != nullptr) json["timing"] = name_of(circuit.timing);
   json["constraint_count"] = circuit.constraint_count;
+  if (!circuit.public_names.empty()) json["public_signals"] = circuit.public_names;
   if (circuit.circuit_digest.empty()) {
     json["not_checked"] =
         "The circuit was registered without its constraint system (.r1cs). So it was not checked "

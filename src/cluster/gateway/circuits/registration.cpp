@@ -223,6 +223,7 @@ base::Result<Circuit> Registry::check(const CircuitUpload& upload, Registration&
   registration.key_warnings = std::move(key.warnings);
   circuit.proof_system = std::move(key.proof_system);
   circuit.inputs = std::move(key.inputs);
+  circuit.public_names = std::move(key.public_names);
   circuit.constraint_count = key.constraint_count;
   circuit.wire_count = key.wire_count;
   circuit.memory_bytes = key.proof_memory_bytes;
@@ -290,6 +291,12 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
         deps_.store.circuits().set_inputs(registration.circuit.id, circuit.inputs);
     if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
     registration.circuit.inputs = circuit.inputs;
+  }
+  if (stored.public_names.empty() && !circuit.public_names.empty()) {
+    const base::Status named =
+        deps_.store.circuits().set_public_names(stored.id, circuit.public_names);
+    if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
+    stored.public_names = circuit.public_names;
   }
   if (upload.example) registration.trial = submit_trial(upload, registration.circuit);
   return registration;

@@ -3,6 +3,7 @@
 #include <limits>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "base/json/json_text.h"
 #include "base/log/log.h"
@@ -49,6 +50,55 @@ base::Status check_can_be_current(const Circuit& circuit) {
                fmt::format("{0} is on trial: no proof with its key has been verified yet. Submit a "
                            "task for {0} first",
                            id)};
+}
+
+std::size_t public_count(const Circuit& circuit) {
+  const auto key = nlohmann::json::parse(circuit.verification_key_json, nullptr, false);
+  return key.is_object() ? key.value("nPublic", std::size_t{0}) : 0;
+}
+
+bool have_names(const Circuit& previous, const Circuit& next) {
+  return !previous.public_names.empty() && !next.public_names.empty();
+}
+
+std::string moved_signals(const Circuit& previous, const Circuit& next) {
+  if (have_names(previous, next))
+    return statement::describe_moves(previous.public_names, next.public_names);
+  return statement::describe_moves(previous.inputs, public_count(previous), next.inputs,
+                                   public_count(next));
+}
+
+// The error has all reasons, because `force` overrides them all.
+base::Status check_is_harmless(const Circuit& previous, const Circuit& next,
+                               const std::string& moves) {
+  const std::string old_id = previous.id.id_in_project(), new_id = next.id.id_in_project();
+  std::vector<std::string> reasons;
+  if (!may_replace(previous, next)) {
+    reasons.push_back(fmt::format(
+        "{} has {} can forge proofs, and {} has a better key", new_id,
+        next.flaw.empty() ? "a development key, whose maker" : "a key with which anybody", old_id));
+  }
+  if (!moves.empty()) {
+    reasons.push_back(fmt::format(
+        "{} has other public signals than {}, so programs that read them by their places would "
+        "get wrong values: {}",
+        new_id, old_id, moves));
+  }
+  if (reasons.empty()) return {};
+  return Error{ErrorCode::conflict,
+               fmt::format("{}; set `force` (--force) to change the version anyway",
+                           fmt::join(reasons, ". "))};
+}
+
+std::string notice_of_signals(const Circuit& previous, const Circuit& current,
+                              const std::string& moves) {
+  if (!moves.empty()) return fmt::format(" The public signals change: {}.", moves);
+  const std::size_t before = public_count(previous), after = public_count(current);
+  if (before != after)
+    return fmt::format(" The number of public signals changes from {} to {}.", before, after);
+  if (have_names(previous, current) || previous.program_digest == current.program_digest) return "";
+  return " The order of the outputs was not compared, because that needs the .sym of both "
+         "versions.";
 }
 
 // Describes what changes for clients that verify proofs.
@@ -105,16 +155,8 @@ base::Result<http::Response> change_current_version(const http::Request& request
   ZKP_TRY(Circuit next, directory.find_registered(
                             project, statement::RegisteredCircuit{from.name, to}.id_in_project()));
   ZKP_CHECK(check_can_be_current(next));
-  if (!change.force && !may_replace(previous, next)) {
-    return Error{
-        ErrorCode::conflict,
-        fmt::format(
-            "{} has {} can forge proofs, and {} has a better key; set `force` (--force) "
-            "to change the version anyway",
-            next.id.id_in_project(),
-            next.flaw.empty() ? "a development key, whose maker" : "a key with which anybody",
-            previous.id.id_in_project())};
-  }
+  const std::string moves = moved_signals(previous, next);
+  if (!change.force) ZKP_CHECK(check_is_harmless(previous, next, moves));
   ZKP_TRY(const auto outcome,
           store.circuits().set_current(
               from.name,
@@ -130,7 +172,8 @@ base::Result<http::Response> change_current_version(const http::Request& request
   next.current = true;
   nlohmann::ordered_json json = circuit_json(next);
   json["previous"] = previous.id.id_in_project();
-  json["notice"] = notice(previous, next) + notice_of_timing(previous, next);
+  json["notice"] = notice(previous, next) + notice_of_signals(previous, next, moves) +
+                   notice_of_timing(previous, next);
   return json_reply(200, json);
 }
 

@@ -168,7 +168,7 @@ base::Status check_not_revoked(const Circuit& circuit) {
 }
 
 proofs::RecordedKey recorded_key_of(const Circuit& circuit) {
-  return {circuit.verification_key_json, circuit.setup_kind, circuit.flaw};
+  return {circuit.verification_key_json, circuit.setup_kind, circuit.flaw, circuit.public_names};
 }
 
 base::Status check_is_judged(const Circuit& circuit) {

@@ -35,6 +35,7 @@ base::Result<nlohmann::ordered_json> ResultWriter::complete(const task::Task& ta
   if (task.failure || (task.statement.circuit.shape() != nullptr && !task.proof))
     return {std::move(json)};
   ZKP_TRY(const Standing standing, standing_of(task));
+  add_named_signals(standing.public_names, json);
   if (standing.is_revoked) add_revocation(task, json);
   if (standing.is_insecure && task.proof) add_insecure_key(json);
   if (standing.is_unjudged && task.proof) add_unjudged_key(json);
@@ -56,7 +57,7 @@ base::Result<ResultWriter::Standing> ResultWriter::standing_of(const task::Task&
   if (!circuit.ok()) return standings_[id];
   return standings_[id] = {circuit->is_revoked,
                            label_of(*circuit) == statement::SetupKind::insecure,
-                           circuit->is_unjudged};
+                           circuit->is_unjudged, circuit->public_names};
 }
 
 }  // namespace zkp::cluster::gateway

@@ -30,7 +30,8 @@ class Retention {
 };
 
 // Makes the JSON of the tasks of one response. It adds what a finished task does not know itself:
-// when it expires, and whether its key is revoked or insecure. It looks up each circuit only once.
+// when it expires, the names of its public signals, and whether its key is revoked or insecure.
+// It looks up each circuit only once.
 // Calls block.
 class ResultWriter {
  public:
@@ -53,6 +54,7 @@ class ResultWriter {
  private:
   struct Standing {
     bool is_revoked = false, is_insecure = false, is_unjudged = false;
+    statement::PublicNames public_names = {};
   };
   base::Result<Standing> standing_of(const task::Task& task);
 

@@ -201,6 +201,14 @@ void add_warning(const base::ErrorDetail& warning, ordered_json& json) {
   if (std::find(all.begin(), all.end(), added) == all.end()) all.push_back(added);
 }
 
+void add_named_signals(std::span<const std::string> names, ordered_json& json) {
+  const ordered_json::json_pointer signals("/result/public_signals");
+  if (names.empty() || !json.contains(signals) || json[signals].size() != names.size()) return;
+  ordered_json::object_t named;  // Its operator[] would search all earlier names.
+  for (std::size_t i = 0; i < names.size(); ++i) named.emplace_back(names[i], json[signals][i]);
+  json["result"]["named_signals"] = std::move(named);
+}
+
 void add_insecure_key(ordered_json& json) {
   json["key_insecure"] = true;
   withdraw_verdict(kInsecureKeyWarning, json);

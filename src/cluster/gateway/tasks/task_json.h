@@ -27,6 +27,8 @@ inline constexpr const char* kInsecureKeyWarning =
 
 // Adds a warning to the JSON of a task, unless it has that one already.
 void add_warning(const base::ErrorDetail& warning, nlohmann::ordered_json& json);
+// Adds the public signals by their names to the result, if the task has one.
+void add_named_signals(std::span<const std::string> names, nlohmann::ordered_json& json);
 // Adds to the JSON of a completed or cancelled task that its key is revoked, and to that of a
 // completed one that its key is insecure. With such a key, no proof is called verified.
 void add_revocation(const task::Task& task, nlohmann::ordered_json& json);

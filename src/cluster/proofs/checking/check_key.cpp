@@ -8,6 +8,7 @@
 #include "cluster/proofs/checking/circom_checker.h"
 #include "cluster/proofs/checking/curve_checks.h"
 #include "cluster/proofs/checking/stored_record.h"
+#include "prover/circom/formats/generic/sym.h"
 #include "prover/circom/witness/inputs/input_names.h"
 #include "prover/engine/all_curves.h"
 #include "prover/engine/systems.h"
@@ -70,6 +71,22 @@ Result<ProgramFacts> check_program(base::ByteView wasm, const engine::Curve* cur
   }
   return ProgramFacts{.witness_size = (*program)->wire_count(),
                       .inputs = (*program)->input_signals()};
+}
+
+// Returns no names for the symbols of circom 0.5. The program shows the places of the inputs, so a
+// .sym of a version that has them in another order is refused.
+Result<statement::PublicNames> name_public_signals(base::ByteView sym, const CheckedKey& key) {
+  auto names = prover::circom::read_public_names(base::as_text(sym), key.public_signal_count);
+  if (!names.ok()) return statement::PublicNames();
+  for (const statement::InputSignal& input : key.inputs) {
+    if (input.number == 0 || input.number > names->size()) continue;
+    const std::string& name = (*names)[input.number - 1];
+    if (name.substr(0, name.find_first_of("[.")) == input.name) continue;
+    return in_file("/sym",
+                   fault_in(base::Subject::sym, base::Reason::mismatch,
+                            "its public signals are not in the order of the witness program"));
+  }
+  return names;
 }
 
 }  // namespace
@@ -200,6 +217,9 @@ Result<CheckedKey> CircomChecker::check_key(const CircuitFiles& files,
                      .forgery_reason = std::move(judged->forgery_reason),
                      .warnings = std::move(judged->warnings)};
   if (program) checked.inputs = std::move(program->inputs);
+  if (files.symbols) {
+    ZKP_TRY(checked.public_names, name_public_signals(*files.symbols, checked));
+  }
   return checked;
 }
 

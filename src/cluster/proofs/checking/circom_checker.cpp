@@ -247,8 +247,8 @@ Result<std::string> CircomChecker::exported_key(const RecordedKey& key) const {
 
 Result<std::string> CircomChecker::solidity_contract(const RecordedKey& key) const {
   ZKP_TRY(const auto flaws, flaws_of(key));
-  return prover::tools::solidity::contract_for(key.verification_key_json,
-                                               prover::systems::texts_of(flaws));
+  return prover::tools::solidity::contract_for(
+      key.verification_key_json, prover::systems::texts_of(flaws), {.signals = key.public_names});
 }
 
 Result<std::string> CircomChecker::solidity_calldata(const statement::JsonProof& proof) const {

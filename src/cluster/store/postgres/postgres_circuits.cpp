@@ -79,6 +79,10 @@ constexpr PgQuery kSetInputs{
     "UPDATE circuits SET inputs_json = "
     "CASE WHEN inputs_json LIKE '%\"dimensions\":%' THEN inputs_json ELSE $2 END "
     "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
+constexpr PgQuery kSetPublicNames{
+    "set_public_names",
+    "UPDATE circuits SET public_names_json = coalesce(nullif(public_names_json, '[]'), $2) "
+    "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
 constexpr PgQuery kDeleteCircuits{
     "delete_circuits",
     "WITH deletion AS MATERIALIZED (SELECT * FROM delete_circuits($1, $2, $3, $4, $5)), "
@@ -259,6 +263,12 @@ class PostgresCircuits final : public CircuitStore {
     Params params;
     params.text(id.to_string()).text(statement::write_input_signals(inputs));
     ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kSetInputs, params));
+    return rows.empty() ? no_circuit(id.to_string()) : base::Status();
+  }
+  base::Status set_public_names(const CircuitId& id, const statement::PublicNames& names) override {
+    Params params;
+    params.text(id.to_string()).text(statement::write_public_names(names));
+    ZKP_TRY(const Rows rows, run_separately(database_.lock_pool, kSetPublicNames, params));
     return rows.empty() ? no_circuit(id.to_string()) : base::Status();
   }
   base::Status delete_circuits(const Deletion& deletion) override {

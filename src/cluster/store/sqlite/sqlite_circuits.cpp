@@ -319,6 +319,15 @@ class SqliteCircuits final : public CircuitStore {
       return c.changed() ? base::Status() : no_circuit(id.to_string());
     });
   }
+  base::Status set_public_names(const CircuitId& id, const statement::PublicNames& names) override {
+    return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
+      ZKP_CHECK(c.run(
+          "UPDATE circuits SET public_names_json = coalesce(nullif(public_names_json, '[]'), ?) "
+          "WHERE id = ? AND version IS NOT NULL AND deleted_at IS NULL",
+          statement::write_public_names(names), id.to_string()));
+      return c.changed() ? base::Status() : no_circuit(id.to_string());
+    });
+  }
   base::Status delete_circuits(const Deletion& deletion) override {
     return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
       ZKP_TRY(const Deletion::Facts facts, facts_for(c, deletion));

@@ -190,6 +190,9 @@ class FaultyStore::Circuits final : public CircuitStore {
   base::Result<Outcome> set_current(const CircuitName& name, const VersionChange& change) override {
     return FORWARD(set_current(name, change));
   }
+  base::Status set_public_names(const CircuitId& id, const statement::PublicNames& names) override {
+    return FORWARD(set_public_names(id, names));
+  }
   base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) override {
     return FORWARD(set_inputs(id, inputs));
   }

@@ -5,6 +5,7 @@
 #include "base/hex.h"
 #include "base/os/file.h"
 #include "prover/engine/one_shot/ranges_beside_key.h"
+#include "prover/engine/stale_key.h"
 #include "prover/math/parallel/threads.h"
 #include "statement/proof_systems.h"
 
@@ -23,10 +24,13 @@ std::string version_of(const std::filesystem::path& path) {
 
 OneShotKey::OneShotKey(const std::string& path, Timing timing, unsigned threads,
                        std::optional<UserCache> cache, const std::string& program)
-    : threads_(threads),
+    : r1cs_(program.empty() ? std::nullopt : find_r1cs_of(program)),
+      threads_(threads),
       beside_(path, timing, threads),
       cache_(std::move(cache)),
       makes_own_plan_(plan_work(timing).is_uniform && !beside_.has_cache()) {
+  if (std::error_code missing; r1cs_ && std::filesystem::is_regular_file(path, missing))
+    stamps_ = base::stamp_of({path, *r1cs_});
   if (!makes_own_plan_) return;
   files_beside_ = files_beside_key(path);
   if (!program.empty()) sources_ = version_of(program);
@@ -59,6 +63,19 @@ base::Result<std::unique_ptr<const systems::LoadedKey>> OneShotKey::load_with_pl
   ZKP_TRY(auto key, load_key(zkey, threads_, system, PointCheck::skipped));
   (void)key->use_cache(*part, plan->file());
   return key;
+}
+
+base::Status OneShotKey::refuse_if_stale(base::ByteView zkey, const Job& job) const {
+  if (!r1cs_) return {};
+  constexpr std::uintmax_t kMinBytesWorthKeeping = 256 << 10;
+  std::error_code missing;
+  const std::string name = base::to_hex(circom::digest_of(base::as_bytes(stamps_))) + ".fits";
+  const bool can_keep = cache_ && !stamps_.empty() &&
+                        std::filesystem::file_size(*r1cs_, missing) >= kMinBytesWorthKeeping;
+  if (can_keep && cache_->find(name)) return {};
+  ZKP_CHECK(refuse_stale_key(zkey, *r1cs_, job));
+  if (can_keep) cache_->store(name, {});
+  return {};
 }
 
 std::shared_ptr<const WireRanges> OneShotKey::find_ranges(const systems::LoadedKey& key,

@@ -19,6 +19,8 @@ class OneShotKey {
   // Works like CacheBesideKey::load_key().
   base::Result<std::unique_ptr<const systems::LoadedKey>> load(base::ByteView zkey,
                                                                std::string_view system);
+  // Works like refuse_stale_key() if the program has an .r1cs. The user's cache remembers a success.
+  [[nodiscard]] base::Status refuse_if_stale(base::ByteView zkey, const Job& job) const;
   // Returns ranges for the job of the proof, if files beside the key show some that it lacks.
   [[nodiscard]] std::shared_ptr<const WireRanges> find_ranges(const systems::LoadedKey& key,
                                                               const Job& job) const;
@@ -31,6 +33,8 @@ class OneShotKey {
   base::Result<std::unique_ptr<const systems::LoadedKey>> load_with_plan(base::ByteView zkey,
                                                                          std::string_view system);
 
+  std::optional<std::filesystem::path> r1cs_;
+  std::string stamps_;  // Those of the key and the .r1cs, unless the key comes from a pipe.
   unsigned threads_;
   CacheBesideKey beside_;
   std::optional<UserCache> cache_;

@@ -64,7 +64,7 @@ struct ProvingKeyHeader {
 };
 
 // The key for proving one circuit, in memory. Its lists have these numbers of points:
-//   a, b1, b2  wire_count
+//   a, b1, b2  wire_count, but a compact key has no b1
 //   c          wire_count - public_count - 1, without wire 0 and the public wires
 //   h          domain_size(): L_{2i+1}(tau) / delta, of the domain of twice the size, or with
 //              QuotientBasis::powers, tau^i (tau^n - 1) / delta

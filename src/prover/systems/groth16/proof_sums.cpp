@@ -31,7 +31,8 @@ ProofSums::ProofSums(const ProvingKeyView& proving_key, const Job& proof_job,
       meter_(job.progress, key.wire_count * (2 + kG2PointWork) +
                                double(key.domain_size()) * (1 + kQuotientRowWork)) {
   ZKP_ASSERT(key.wire_count > key.public_count);
-  ZKP_ASSERT(key.a.size() == key.wire_count && key.b1.size() == key.wire_count);
+  ZKP_ASSERT(key.a.size() == key.wire_count &&
+             (key.b1.size() == 0 || key.b1.size() == key.wire_count));
   ZKP_ASSERT(key.b2.size() == key.wire_count && key.h.size() == key.domain_size());
   ZKP_ASSERT(key.c.size() == key.wire_count - key.public_count - 1);
 }

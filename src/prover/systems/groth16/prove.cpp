@@ -18,6 +18,8 @@ namespace {
 
 base::Result<math::G1> sum_of_b_in_g1(const ProofSums& sums, std::span<const Uint256> wires) {
   const Job& job = sums.job;
+  if (sums.key.b1.size() == 0)
+    return math::G1::infinity();  // The proof is then refused as invalid.
   if (!sums.is_uniform) return math::msm(sums.key.b1, wires, job.kernels, {.stop = job.stop});
   ZKP_TRY(const auto plan, math::UniformMsm<G1Params>::plan(sums.key.b1, job));
   const auto seed = math::draw_mask_seed(job.random);

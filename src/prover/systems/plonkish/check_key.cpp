@@ -56,6 +56,18 @@ std::string find_difference(const Key& key, FixedValues circuit, const Evict& ev
   return {};
 }
 
+base::Status compare_gates(const Key& key, base::ByteView r1cs, const Dialect& dialect,
+                           const Evict& evict) {
+  ZKP_TRY(const auto constraints, circom::read_r1cs(r1cs));
+  evict(r1cs);
+  ZKP_TRY(FixedValues circuit, FixedValues::from_constraints(constraints, dialect));
+  const std::string difference = find_difference(key, std::move(circuit), evict);
+  if (difference.empty()) return {};
+  return key.file.error("the key was not made for this constraint system: " + difference + ". " +
+                            circom::kOtherCompilation,
+                        base::Reason::mismatch);
+}
+
 // Returns a proof's peak memory. It includes the mapped key, which the system can evict if it must.
 std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
   constexpr std::uint64_t kProgram = 15 << 20, kThread = 3 << 19;
@@ -70,23 +82,19 @@ std::uint64_t predicted_proof_bytes(const Key& key, const Dialect& dialect) {
 
 }  // namespace
 
+base::Status System::check_made_for(base::ByteView r1cs, base::ByteView zkey,
+                                    const Job& /*job*/) const {
+  ZKP_TRY(const Key key, Key::parse(zkey, dialect_));
+  return compare_gates(key, r1cs, dialect_, [](base::ByteView) {});
+}
+
 base::Result<KeyFacts> System::check_key(const KeyFiles& files, const Job& job) const {
   const Evict evict = files.evict ? files.evict : [](base::ByteView) {};
   ZKP_TRY(const Key key, Key::parse(files.key, dialect_));
   ZKP_CHECK(key.check_elements(dialect_, evict));
   const std::uint64_t constraint_count =
       key.gate_count() - key.additions.size() - key.table().public_count;
-  if (files.constraints) {
-    ZKP_TRY(const auto constraints, circom::read_r1cs(*files.constraints));
-    evict(*files.constraints);
-    ZKP_TRY(FixedValues circuit, FixedValues::from_constraints(constraints, dialect_));
-    const std::string difference = find_difference(key, std::move(circuit), evict);
-    if (!difference.empty()) {
-      return key.file.error("the key was not made for this constraint system: " + difference +
-                                ". " + circom::kOtherCompilation,
-                            base::Reason::mismatch);
-    }
-  }
+  if (files.constraints) ZKP_CHECK(compare_gates(key, *files.constraints, dialect_, evict));
   ZKP_CHECK(check_extensions(key, evict, job));
   ZKP_TRY(const bool are_powers, are_powers_of_tau(key.srs(), job));
   if (!are_powers) return key.file.error("its points are not the powers of the tau of X_2");

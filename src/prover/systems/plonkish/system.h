@@ -41,6 +41,7 @@ class System : public ProofSystem {
   [[nodiscard]] std::uint32_t zkey_protocol() const final { return dialect_.zkey_protocol; }
   base::Result<std::unique_ptr<const LoadedKey>> load_key(base::ByteView zkey) const final;
   base::Result<KeyFacts> check_key(const KeyFiles& files, const Job& job) const final;
+  base::Status check_made_for(base::ByteView r1cs, base::ByteView zkey, const Job& job) const final;
   base::Result<std::string> verification_key_json(base::ByteView zkey) const final;
   base::Result<std::string> verification_key_json_from_excerpt(base::ByteView zkey) const final;
   base::Result<std::uint32_t> public_count(base::ByteView zkey) const final;

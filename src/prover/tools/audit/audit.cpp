@@ -5,6 +5,7 @@
 #include "prover/circom/formats/ptau_layout.h"
 #include "prover/circom/formats/r1cs_layout.h"
 #include "prover/engine/systems.h"
+#include "prover/systems/groth16/formats/compact_key.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/tools/audit/checks.h"
 #include "prover/tools/audit/public_powers.h"
@@ -98,6 +99,10 @@ base::Result<bool> audit_key(const AuditedKey& key, const AuditedFiles& files, A
         fmt::format("Whether {} had a ceremony, which a key of arkworks does not record. Without "
                     "one, its maker can forge proofs. If it was made from a .zkey, give that too.",
                     key.file.name));
+  } else if (key.is_compact) {
+    report.needs_file(fmt::format(
+        "Whether {} is the result of a ceremony: give the .zkey that it was exported from.",
+        key.file.name));
   } else if (is_groth16 && is_zkey) {
     const auto layout = systems::groth16::ZkeyLayout::parse(key.file.bytes).value();
     audit_contributions(key.file, systems::read_phase_2_record(layout.contributions).value(),
@@ -129,6 +134,15 @@ base::Result<bool> audit_key(const AuditedKey& key, const AuditedFiles& files, A
   return is_zkey;
 }
 
+void audit_compact_key(const AuditedFile& compact, const AuditedFile& zkey, Report& report) {
+  const auto wanted = systems::groth16::write_compact_key(zkey.bytes);
+  if (wanted.ok() && std::ranges::equal(*wanted, compact.bytes)) {
+    report.checked.push_back(fmt::format("{} is the compact key of {}.", compact.name, zkey.name));
+  } else {
+    report.error("mismatch", compact, "it is not the compact key of " + zkey.name);
+  }
+}
+
 // Returns the first intact .zkey, or null.
 base::Result<const AuditedKey*> audit_keys(const std::vector<AuditedKey>& keys,
                                            const AuditedFiles& files, AuditOptions options,
@@ -145,8 +159,13 @@ base::Result<const AuditedKey*> audit_keys(const std::vector<AuditedKey>& keys,
       report.checked.push_back(
           fmt::format("{} has the verification key of {}.", key.file.name, first.file.name));
     }
-    if (key.form == AuditedKey::Form::contract) audit_contract_code(key, options.is_strict, report);
+    if (key.form == AuditedKey::Form::contract)
+      audit_contract_code(key, files, options.is_strict, report);
     if (key.form == AuditedKey::Form::json) audit_spare_members(key, report);
+    if (key.is_compact && !first.is_compact && first.form == AuditedKey::Form::zkey) {
+      audit_compact_key(key.file, first.file, report);
+      continue;
+    }
     if (&key != &first && members.empty() && key.form != AuditedKey::Form::zkey) continue;
     ZKP_TRY(const bool is_intact, audit_key(key, files, options, job, report));
     if (is_intact && intact == nullptr) intact = &key;
@@ -165,6 +184,8 @@ base::Result<Report> audit(const AuditedFiles& files, AuditOptions options, cons
   if (files.r1cs) ZKP_CHECK(check_readable(*files.r1cs));
   Report report;
   ZKP_TRY(const AuditedKey* zkey, audit_keys(keys, files, options, job, report));
+  for (const AuditedFile& code : files.bytecodes)
+    audit_deployed_code(code, keys.empty() ? nullptr : &keys.front(), report);
   if (keys.empty()) {
     if (files.ptau) ZKP_CHECK(audit_flaws(*files.ptau, {.ptau = files.ptau->bytes}, report));
     report.needs_file("Any key: give the .zkey, the verification key or the contract.");

@@ -19,7 +19,11 @@ base::Status audit_origin(const AuditedKey& key, const AuditedFiles& files, cons
 
 // Compares a contract with the one that zkp exports, or else looks for the known faults of snarkjs'
 // contracts.
-void audit_contract_code(const AuditedKey& contract, bool is_strict, Report& report);
+void audit_contract_code(const AuditedKey& contract, const AuditedFiles& files, bool is_strict,
+                         Report& report);
+
+// Says whether a contract's bytecode has the points of `key`, which may be null.
+void audit_deployed_code(const AuditedFile& file, const AuditedKey* key, Report& report);
 
 struct ContributionChecks {
   bool has_alpha_and_beta = false;  // Otherwise only tau or delta is judged.

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "prover/circom/formats/generic/sym.h"
 #include "prover/circom/formats/prime.h"
 #include "prover/systems/flaws.h"
 #include "prover/tools/audit/checks.h"
@@ -101,9 +102,33 @@ void audit_exported_warnings(const AuditedFile& contract, Report& report) {
   }
 }
 
+// REQUIRES: the code is that of zkp, apart from what ContractOptions change.
+void audit_additions(const AuditedKey& contract, const SourceTokens& code,
+                     const std::optional<AuditedFile>& sym, Report& report) {
+  for (const SourceTokens::Match& parent : code.find_all("contract @ is @ {")) {
+    report.not_checked.push_back(fmt::format("Whether {}, which {} inherits, is only an interface.",
+                                             parent[1], contract.file.name));
+  }
+  constexpr std::string_view kPlace = "uint256 internal constant @ = # ;";
+  if (!code.has("library @ {")) return;
+  const auto names = prover::circom::read_public_names(sym ? base::as_text(sym->bytes) : "",
+                                                       contract.public_count());
+  if (!sym || !names.ok()) {
+    report.not_checked.push_back(fmt::format(
+        "Whether {} names the right places of the public signals: give the circuit's .sym.",
+        contract.file.name));
+    return;
+  }
+  const std::string wanted = solidity::contract_for(contract.json, {}, {.signals = *names});
+  if (code.find_all(kPlace) == SourceTokens(wanted).find_all(kPlace)) return;
+  report.error("mismatch", contract.file,
+               fmt::format("its places of the public signals are not those of {}", sym->name));
+}
+
 }  // namespace
 
-void audit_contract_code(const AuditedKey& contract, bool is_strict, Report& report) {
+void audit_contract_code(const AuditedKey& contract, const AuditedFiles& files, bool is_strict,
+                         Report& report) {
   audit_exported_warnings(contract.file, report);
   const SourceTokens code(base::as_text(contract.file.bytes));
   if (math::Fq::kBytes > 32 && !code.has(solidity::kPackedKey)) {
@@ -115,7 +140,7 @@ void audit_contract_code(const AuditedKey& contract, bool is_strict, Report& rep
   const std::string exported = solidity::contract_for(contract.json);
   if (code.has_code_of(SourceTokens(exported))) {
     report.checked.push_back(fmt::format("{} has the code that zkp exports.", contract.file.name));
-    return;
+    return audit_additions(contract, code, files.sym, report);
   }
   const bool is_from_zkp = code.has("bool valid") || code.has("are_scalars(");
   if (is_from_zkp || is_strict) {

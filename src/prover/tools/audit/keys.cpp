@@ -6,6 +6,7 @@
 
 #include "prover/engine/systems.h"
 #include "prover/engine/this_curve.h"
+#include "prover/systems/groth16/formats/compact_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/tools/setups/key_setups.h"
 #include "prover/tools/solidity/key_in_contract.h"
@@ -29,8 +30,12 @@ base::Result<AuditedKey> read_key(const AuditedFile& file, AuditedKey::Form form
         engine::system_named(engine::this_curve(), engine::system_of_key(file.bytes).name());
     ZKP_TRY(std::string json, system.verification_key_json(file.bytes));
     const auto stored = systems::groth16::open_stored_key(file.bytes);
-    return AuditedKey{file, form, key_setup_of(system), std::move(json),
-                      stored.ok() && (*stored)->is_from_arkworks};
+    return AuditedKey{file,
+                      form,
+                      key_setup_of(system),
+                      std::move(json),
+                      stored.ok() && (*stored)->is_from_arkworks,
+                      systems::groth16::is_compact_key(file.bytes)};
   }
   if (text.size() > solidity::kMaxContractBytes) {
     return base::Error{base::ErrorCode::invalid_argument,
@@ -49,10 +54,13 @@ std::size_t AuditedKey::public_count() const {
 
 base::Result<std::vector<AuditedKey>> read_keys(const AuditedFiles& files) {
   std::vector<AuditedKey> keys;
-  for (const auto& [list, form] : {std::pair(&files.zkeys, AuditedKey::Form::zkey),
-                                   std::pair(&files.verification_keys, AuditedKey::Form::json),
-                                   std::pair(&files.contracts, AuditedKey::Form::contract)}) {
+  for (const auto& [list, form, are_compact] :
+       {std::tuple(&files.zkeys, AuditedKey::Form::zkey, false),
+        {&files.zkeys, AuditedKey::Form::zkey, true},
+        {&files.verification_keys, AuditedKey::Form::json, false},
+        {&files.contracts, AuditedKey::Form::contract, false}}) {
     for (const AuditedFile& file : *list) {
+      if (systems::groth16::is_compact_key(file.bytes) != are_compact) continue;
       auto key = read_key(file, form);
       if (!key.ok()) return file.add_name(std::move(key).error());
       keys.push_back(*std::move(key));

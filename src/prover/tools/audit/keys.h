@@ -20,6 +20,7 @@ struct AuditedKey {
   std::string json;  // All forms are converted to the JSON that snarkjs exports.
   // A key of arkworks has the form `zkey` too. It has no record of a ceremony.
   bool is_from_arkworks = false;
+  bool is_compact = false;  // Such a key has that form too.
 
   [[nodiscard]] bool is_groth16() const {
     return setup.proof_system().name() == statement::kGroth16;
@@ -27,7 +28,7 @@ struct AuditedKey {
   [[nodiscard]] std::size_t public_count() const;
 };
 
-// The keys of .zkey files come first. REQUIRES: `files` outlives the result.
+// The keys of .zkey files come first, and compact keys after the others. REQUIRES: `files` outlives the result.
 base::Result<std::vector<AuditedKey>> read_keys(const AuditedFiles& files);
 
 // Lists the members in which two verification keys differ, such as "vk_delta_2, IC", or returns "".

@@ -136,7 +136,7 @@ base::Status audit_origin(const AuditedKey& key, const AuditedFiles& files, cons
                           const Job& job, Report& report) {
   const bool is_groth16 = key.is_groth16(), is_zkey = key.form == AuditedKey::Form::zkey;
   const bool has_chain =
-      is_groth16 && is_zkey && !key.is_from_arkworks &&
+      is_groth16 && is_zkey && !key.is_from_arkworks && !key.is_compact &&
       systems::groth16::ZkeyLayout::parse(key.file.bytes).value().contribution_count() > 0;
   if (!is_groth16 && is_zkey && files.r1cs) return {};  // audit_zkey() has compared the whole key.
   const bool has_powers =
@@ -151,9 +151,9 @@ base::Status audit_origin(const AuditedKey& key, const AuditedFiles& files, cons
     report.needs_file(fmt::format("Whether {} proves your circuit and nothing weaker: give {}.",
                                   key.file.name, fmt::join(missing, ", and ")));
     if (is_groth16 && is_zkey) {
-      report.not_checked.push_back(
-          fmt::format("Whether {} of {} have the right points and coefficients.",
-                      key.is_from_arkworks ? "the lists" : "sections 2 to 9", key.file.name));
+      report.not_checked.push_back(fmt::format(
+          "Whether {} of {} have the right points and coefficients.",
+          key.is_from_arkworks || key.is_compact ? "the lists" : "sections 2 to 9", key.file.name));
     }
     return audit_without_setup(key, files, has_chain, job, report);
   }

@@ -28,6 +28,7 @@ void list_other_sections(const AuditedFile& file, const std::function<bool(std::
 }
 
 void list_parts_of_zkey(const AuditedKey& key, Report& report) {
+  if (key.is_compact) return;
   if (!base::as_text(key.file.bytes).starts_with(circom::kZkeyFile.magic))
     return list_part(key.file, "the matrix C and the six counts beside the matrices", report);
   list_other_sections(

@@ -65,11 +65,13 @@ base::Result<ordered_json> solidity_call(const statement::JsonProof& proof) {
   }
   const std::string signature = fmt::format("verifyProof({})", types);
   const auto hash = base::keccak256(base::as_bytes(signature));
-  std::string data = "0x" + base::to_hex(std::span(hash).first(kSelectorBytes));
-  for (const std::string& word : points) data.append(word, 2);
-  for (const std::string& word : signals) data.append(word, 2);
+  std::string encoded;
+  for (const std::string& word : points) encoded.append(word, 2);
+  for (const std::string& word : signals) encoded.append(word, 2);
+  const std::string data = "0x" + base::to_hex(std::span(hash).first(kSelectorBytes)) + encoded;
   return ordered_json{{"signature", signature},    {"arguments", values}, {"proof", points},
-                      {"public_signals", signals}, {"data", data},        {"text", text}};
+                      {"public_signals", signals}, {"data", data},        {"text", text},
+                      {"encoded", "0x" + encoded}};
 }
 
 }  // namespace zkp::prover::tools::chains

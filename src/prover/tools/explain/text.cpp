@@ -85,13 +85,51 @@ void add_signals(Lines& lines, const Listed<SignalValue>& signals, const char* w
   std::vector<std::string_view> names;
   for (const SignalValue& signal : signals.items) names.push_back(signal.name);
   const std::vector<std::size_t> shown = choose_shown(names, kMaxShownSignals);
+  std::size_t omitted = names.size() - shown.size() + signals.omitted;
+  const bool is_long = omitted > 0;  // Such a list does not repeat the elements of arrays.
   for (const std::size_t i : shown) {
     const auto& [name, value] = signals.items[i];
-    lines.push_back(value ? fmt::format("  {} = {}", name, value_text(*value))
-                          : fmt::format("  {} {}", name, without_value));
+    std::string line = value ? fmt::format("  {} = {}", name, value_text(*value))
+                             : fmt::format("  {} {}", name, without_value);
+    if (is_long && name.ends_with(']') && std::ranges::count(lines, line) > 0) {
+      ++omitted;
+    } else {
+      lines.push_back(std::move(line));
+    }
   }
-  const std::size_t omitted = names.size() - shown.size() + signals.omitted;
   if (omitted > 0) lines.push_back(fmt::format("  ({} more)", omitted));
+}
+
+// A check that a number is the sum of its bits, as in circomlib's Num2Bits.
+struct RangeCheck {
+  const SignalValue& number;
+  std::size_t bits;
+};
+
+std::optional<RangeCheck> find_range_check(const Explanation& explanation) {
+  constexpr std::size_t kMinBits = 2;
+  const auto& comparison = explanation.comparison;
+  if (!comparison || comparison->op != "==" || explanation.may_lack_signals) return std::nullopt;
+  const SignalValue* number = nullptr;
+  std::size_t bits = 0;
+  Fr sum, weight = Fr::one();
+  for (const SignalValue& signal : explanation.signals.items) {
+    if (!signal.value) return std::nullopt;
+    if (signal.value->is_zero() || signal.value->is_one()) {
+      sum += *signal.value * weight;
+      weight += weight;
+      ++bits;
+    } else if (std::exchange(number, &signal) != nullptr) {
+      return std::nullopt;
+    }
+  }
+  if (number == nullptr || bits < kMinBits ||
+      math::bit_length(number->value->to_standard()) <= bits)
+    return std::nullopt;
+  const auto sides = std::tie(comparison->left, comparison->right);
+  if (sides != std::tie(sum, *number->value) && sides != std::tie(*number->value, sum))
+    return std::nullopt;
+  return RangeCheck{*number, bits};
 }
 
 void add_stack(Lines& lines, const Explanation& explanation) {
@@ -209,6 +247,13 @@ std::string to_text(const Explanation& explanation) {
   const bool has_stopped = explanation.failure != Failure::constraint;
   Lines lines;
   add_stack(lines, explanation);
+  if (const auto range = find_range_check(explanation)) {
+    lines.emplace_back();
+    lines.push_back(fmt::format("{} = {} does not fit {} bits.", range->number.name,
+                                value_text(*range->number.value), range->bits));
+    add_inputs(lines, explanation);
+    return fmt::format("{}", fmt::join(lines, "\n"));
+  }
   if (has_stopped) add_check(lines, explanation);
   if (explanation.constraint) {
     add_constraint(lines, *explanation.constraint);

@@ -11,9 +11,11 @@
 #include "prover/engine/this_curve.h"
 #include "prover/math/field/prime_name.h"
 #include "prover/systems/groth16/formats/arkworks_import.h"
+#include "prover/systems/groth16/formats/compact_key.h"
 #include "prover/systems/groth16/formats/foreign_files.h"
 #include "prover/tools/audit/audit.h"
 #include "prover/tools/check/check.h"
+#include "prover/tools/check/forge.h"
 #include "prover/tools/curve_tools.h"
 #include "prover/tools/explain/explain.h"
 #include "prover/tools/explain/fit.h"
@@ -59,6 +61,11 @@ class LoadedConstraints final : public Constraints {
   base::Result<std::optional<std::size_t>> find_unsatisfied(
       const circom::Witness& witness) const override {
     return circom::find_unsatisfied(system_, witness);
+  }
+  [[nodiscard]] std::optional<circom::Witness> forge(const circom::Witness& honest,
+                                                     std::span<const WireValue> changes,
+                                                     const std::stop_token& stop) const override {
+    return check::forge(system_, honest, changes, stop);
   }
   [[nodiscard]] base::Error unsatisfied(std::size_t constraint) const override {
     return circom::unsatisfied(system_, constraint);
@@ -198,6 +205,9 @@ class ThisCurveTools final : public CurveTools {
                                                 const Job& job) const override {
     return systems::groth16::import_arkworks_key(key, r1cs, job);
   }
+  base::Result<base::Bytes> write_compact_key(base::ByteView zkey) const override {
+    return systems::groth16::write_compact_key(zkey);
+  }
 
   base::Result<R1csInfo> read_r1cs_info(base::ByteView r1cs, bool is_for_proofs) const override {
     using Labels = R1csInfo::Labels;
@@ -212,6 +222,23 @@ class ThisCurveTools final : public CurveTools {
   base::Result<bool> check_r1cs(base::ByteView r1cs) const override {
     ZKP_TRY(const auto layout, R1csLayout::parse_with_custom_gates(r1cs));
     return circom::check_rows(layout);
+  }
+  base::Status for_each_constraint(base::ByteView r1cs, VisitConstraint visit) const override {
+    ZKP_TRY(const auto layout, R1csLayout::parse_with_custom_gates(r1cs));
+    circom::R1csRows rows(layout);
+    std::vector<std::uint32_t> wires;
+    for (std::uint32_t constraint = 0; constraint < layout.constraint_count; ++constraint) {
+      wires.clear();
+      std::array<std::size_t, 3> ends{};
+      for (std::size_t& end : ends) {
+        ZKP_CHECK(rows.next([&](const circom::R1csTerm& term) {
+          if (term.wire != 0) wires.push_back(term.wire);
+        }));
+        end = wires.size();
+      }
+      visit(wires, ends[0] == 0 || ends[1] == ends[0]);
+    }
+    return rows.finish();
   }
   base::Status export_r1cs_json(base::ByteView r1cs, const base::Append& out) const override {
     ZKP_TRY(const auto layout, R1csLayout::parse_with_custom_gates(r1cs));

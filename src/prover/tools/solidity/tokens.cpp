@@ -69,19 +69,34 @@ std::optional<SourceTokens::Match> match(std::span<const std::string_view> token
   return found;
 }
 
-// Removes pragmas and the names of contracts. In assembly, `pragma` and `contract` are ordinary
-// names, so they count as keywords only outside of all braces.
+// Returns the number of tokens with which the text begins that contract_for() adds for its options.
+std::size_t size_of_addition(std::span<const std::string_view> tokens) {
+  static const Words kImport = split("import { @ } from ;"), kParent = split("is @ {"),
+                     kLibrary = split("library @ {"),
+                     kPlace = split("uint256 internal constant @ = # ;");
+  if (match(tokens, kImport)) return kImport.size();
+  if (match(tokens, kParent)) return kParent.size() - 1;
+  if (!match(tokens, kLibrary)) return 0;
+  std::size_t size = kLibrary.size();
+  while (match(tokens.subspan(size), kPlace)) size += kPlace.size();
+  return size < tokens.size() && tokens[size] == "}" ? size + 1 : 0;
+}
+
+// Removes pragmas, the names of contracts, and those additions. In assembly, `pragma` and `contract`
+// are ordinary names, so they count as keywords only outside of all braces.
 Words code_in(const Words& tokens) {
   Words code;
   std::ptrdiff_t depth = 0;
   for (auto token = tokens.begin(); token != tokens.end(); ++token) {
     const bool is_name = depth == 0 && token != tokens.begin() && token[-1] == "contract";
-    if (depth == 0 && *token == "pragma") {
+    if (const std::size_t added = depth == 0 ? size_of_addition({token, tokens.end()}) : 0) {
+      token += static_cast<std::ptrdiff_t>(added) - 1;
+    } else if (depth == 0 && *token == "pragma") {
       token = std::find(token, tokens.end() - 1, ";");
     } else if (!code.empty() && code.back() == "assembly" && *token == "(" &&
                token + 1 != tokens.end() && token[1] == ")") {
       ++token;  // These parentheses held the mark "memory-safe".
-    } else if (!is_name) {
+    } else if (!is_name && !(depth == 1 && *token == "override")) {
       code.push_back(*token);
       depth += (*token == "{" ? 1 : 0) - (*token == "}" ? 1 : 0);
     }

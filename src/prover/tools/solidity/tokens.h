@@ -24,7 +24,7 @@ class SourceTokens {
   // Returns the digits of the literals hex"..." that directly follow the first match of a pattern.
   [[nodiscard]] std::vector<std::string_view> hex_literals_after(std::string_view pattern) const;
 
-  // Returns whether both sources have the same code, apart from pragmas and the names of contracts.
+  // Returns whether both sources have the same code, apart from pragmas and what ContractOptions change.
   [[nodiscard]] bool has_code_of(const SourceTokens& other) const;
 
  private:

@@ -7,7 +7,7 @@ import { lock } from "./locks.js";
 import { fromDrive } from "./paths.js";
 
 const isWindows = process.platform === "win32";
-const local = (path: string): string => (isWindows ? fromDrive(path) : path);
+export const local = (path: string): string => (isWindows ? fromDrive(path) : path);
 const withSlashes = (path: string): string => (isWindows ? path.replaceAll("\\", "/") : path);
 const [open, read, write] = [promisify(fs.open), promisify(fs.read), promisify(fs.write)];
 
@@ -36,8 +36,8 @@ function writeOutput(stream: NodeJS.WriteStream, bytes: Buffer): Promise<number>
   });
 }
 
-function store({ mode, size, dev, ino, mtimeNs }: fs.BigIntStats, status: Buffer): void {
-  [mode, size, dev, ino, mtimeNs].forEach((value, index) => status.writeBigUInt64LE(BigInt.asUintN(64, value), 8 * index));
+function store({ mode, size, dev, ino, mtimeNs, ctimeNs }: fs.BigIntStats, status: Buffer): void {
+  [mode, size, dev, ino, mtimeNs, ctimeNs].forEach((value, index) => status.writeBigUInt64LE(BigInt.asUintN(64, value), 8 * index));
 }
 
 // These files are removed if a signal ends the command. On Linux, the native zkp writes to unnamed files instead.
@@ -111,6 +111,7 @@ export const files = {
   readlink: (path: string, buffer: Buffer) => buffer.write(withSlashes(fs.readlinkSync(local(path)))),
   realpath: (path: string, buffer: Buffer) => buffer.write(withSlashes(fs.realpathSync.native(local(path)))),
 
+  remove: (path: string) => (fs.lstatSync(local(path)).isDirectory() ? fs.rmdirSync : fs.unlinkSync)(local(path)),
   mkdir: (path: string, mode: number) => void fs.mkdirSync(local(path), mode),
   openFolder: (path: string) => folders.add(fs.opendirSync(local(path))),
   nextName: (folder: number, buffer: Buffer) => buffer.write(folders.get(folder)!.readSync()?.name ?? ""),

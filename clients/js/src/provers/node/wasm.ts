@@ -1,6 +1,6 @@
 // The WebAssembly module in Node.
 import { access, constants, open, stat } from "node:fs/promises";
-import { dirname } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { Worker } from "node:worker_threads";
 import { gunzip } from "node:zlib";
@@ -60,6 +60,16 @@ async function openFile(path: string): Promise<Source> {
   return { name: path, sizeBytes: (await stat(path)).size, pieces: readFileInPieces(path) };
 }
 
+async function findR1cs(program: string): ReturnType<Required<Host>["findR1cs"]> {
+  const [folder, name] = [dirname(program), `${basename(program).replace(/(\.wasm)?\.[^.]*$/, "")}.r1cs`];
+  for (const place of folder.endsWith("_js") ? [folder, dirname(folder)] : [folder]) {
+    const path = join(place, name);
+    const file = await stat(path).catch(() => undefined);
+    if (file?.isFile()) return { path, version: `${path} ${file.size} ${file.ctimeMs}` };
+  }
+  return undefined;
+}
+
 async function createCacheWriter(path: string): Promise<(cache: Uint8Array) => Promise<void>> {
   await access(dirname(path), constants.W_OK);
   await checkReplaceable(path, "a cache"); // The path of a key differs from that of its cache only by a suffix, which is easy to forget.
@@ -74,6 +84,7 @@ export const nodeHost = ({ cacheBytes }: Limits): Host => ({
   absolutePath,
   wanted: wantedPath,
   open: openFile,
+  findR1cs,
   openCache: (keyPath) => openFile(`${keyPath}.prepared`).catch(() => undefined),
   createCacheWriter,
 });

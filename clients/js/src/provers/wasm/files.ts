@@ -1,5 +1,5 @@
 import { curveNamed, type CurveParameters } from "../../base/curves.js";
-import { ZkpError } from "../../base/errors.js";
+import { blameOf, ZkpError } from "../../base/errors.js";
 import { warnOnce, type Log } from "../../base/log.js";
 import type { NativeFile } from "../../base/platform.js";
 import type { Timing } from "../../base/types.js";
@@ -31,6 +31,8 @@ export interface FileInWorker extends Loaded {
   cacheTiming?: Timing;
   /** A key that was prepared on request has that timing for proofs that name none. */
   timing?: Timing;
+  /** The version of the last .r1cs that the key was found to fit. */
+  fittingR1cs?: string;
 }
 
 type Arrived = Pick<FileInWorker, "held" | "curve">;
@@ -97,6 +99,20 @@ export class Files {
       await this.readCache(key, { ...source, pieces: counted(source, onProgress) });
     };
     await withErrorContext(name, read, "cache");
+  }
+
+  /** Fails if the program has an .r1cs, and the key was made for other constraints. A file that does not load shows nothing. */
+  async refuseStaleKey(key: FileInWorker, program: NativeFile): Promise<void> {
+    const r1cs = typeof program === "string" ? await this.host.findR1cs?.(program) : undefined;
+    if (!r1cs || r1cs.version === key.fittingR1cs) return;
+    try {
+      const source = await this.host.open(r1cs.path, this.pool.signal);
+      if (source.sizeBytes! + key.held.memoryBytes > this.maxBytes) return warnOnce(`${r1cs.path} is too large to compare it with the key`);
+      await key.thread.offer(source, (remote) => key.thread.run("refuseStaleKey", [key.held.id, remote, r1cs.path]));
+    } catch (error) {
+      if (blameOf(error).reason === "mismatch" || !this.pool.isAlive) throw error;
+    }
+    key.fittingR1cs = r1cs.version;
   }
 
   /** Unrolls a program for uniform witnesses, warns if that is not enough, and returns the library's handle. */

@@ -96,11 +96,12 @@ export class WasmProver implements NativeProver {
 
   fullProve(inputs: string, wasm: NativeFile, zkey: NativeFile, log: Log, options: ProverOptions = {}): Promise<NativeProof> {
     const [program, given] = [this.absolutePath(wasm), { json: inputs, reduce: options.reduceInputs }];
-    return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, async (turn, executors, timing) => {
+    const makeWitness = async (turn: Turn, executors: number, timing?: Timing) => {
       if (!isUniform(timing)) return transferableSource(await this.witness(turn, executors, given, program, log), "the witness");
       const { bytes, handle } = await this.uniformWitness(turn, given, program, log);
       return { ...transferableSource(bytes, "the witness"), program: handle };
-    }).catch((error: ZkpError) => {
+    };
+    return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, makeWitness, program).catch((error: ZkpError) => {
       // The caller has given no witness, so its program or its inputs are at fault.
       const isProgramFault = error?.reason === "mismatch" || error?.reason === "unsupported_curve";
       if (error?.subject !== "wtns") throw error;
@@ -275,6 +276,7 @@ export class WasmProver implements NativeProver {
     witnessName: string,
     { signal, onProgress, singleThread, timing: wanted }: ProverOptions,
     makeWitness: (turn: Turn, executors: number, timing?: Timing) => Promise<WitnessSource>,
+    program?: NativeFile,
   ): Promise<NativeProof> {
     if (typeof globalThis.crypto?.getRandomValues !== "function") {
       throw new ZkpError("no_prover", NO_RANDOMNESS);
@@ -299,6 +301,8 @@ export class WasmProver implements NativeProver {
       const prove = (remote: RemoteFile) =>
         thread.run("prove", [key.held.id, witness.program ?? 0, remote, executors, isUniform(timing)], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await withErrorContext(witnessName, () => thread.offer(witness, prove));
+      // This comes last, so that a program with another number of wires gets the error that says so.
+      if (program) await turn.files.refuseStaleKey(key, program);
       key.hasInvalidCache = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? CACHE_IN_MEMORY}: ${cacheProblem}`);
       return proof;

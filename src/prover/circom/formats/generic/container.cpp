@@ -50,6 +50,18 @@ std::string title_of_protocol(std::uint32_t id) {
 
 }  // namespace
 
+base::ByteView section_so_far(base::ByteView file, std::uint32_t id) {
+  base::ByteView rest = file.subspan(std::min(kFileHeaderBytes, file.size()));
+  for (std::uint32_t i = 0; i < kMaxSections && rest.size() >= kSectionHeaderBytes; ++i) {
+    const base::ByteView content = rest.subspan(kSectionHeaderBytes);
+    const auto size = static_cast<std::size_t>(
+        std::min<std::uint64_t>(base::load_le<std::uint64_t>(&rest[4]), content.size()));
+    if (base::load_le<std::uint32_t>(rest.data()) == id) return content.first(size);
+    rest = content.subspan(size);
+  }
+  return {};
+}
+
 base::Result<Container> Container::parse(base::ByteView file, const FileKind& kind) {
   ZKP_CHECK(check_file_header(file, kind));
   const auto count = base::load_le<std::uint32_t>(&file[8]);

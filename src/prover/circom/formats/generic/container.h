@@ -61,6 +61,10 @@ class Container {
   std::vector<Section> sections_;
 };
 
+// Returns as much of a section as the file has, which is nothing if there is no such section. Unlike
+// Container, it accepts a file that ends too early.
+base::ByteView section_so_far(base::ByteView file, std::uint32_t id);
+
 // Writes a file from front to back into memory of exactly its size. A growing buffer would leave
 // copies of secrets in freed memory.
 class ContainerWriter {

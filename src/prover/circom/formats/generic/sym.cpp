@@ -1,7 +1,9 @@
 #include "prover/circom/formats/generic/sym.h"
 
 #include <algorithm>
+#include <cctype>
 #include <charconv>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -32,12 +34,14 @@ std::optional<std::int64_t> take_sym_number(std::string_view& line) {
 }
 
 template <class Use>
-base::Status for_each_sym_line(std::string_view sym, const Use& use) {
-  for (std::size_t number = 1; !sym.empty(); ++number) {
+base::Status for_each_sym_line(std::string_view sym, const Use& use,
+                               std::size_t max_lines = SIZE_MAX) {
+  for (std::size_t number = 1; !sym.empty() && max_lines > 0; ++number) {
     std::string_view line = sym.substr(0, sym.find('\n'));
     sym.remove_prefix(std::min(sym.size(), line.size() + 1));
     if (line.ends_with('\r')) line.remove_suffix(1);
     if (line.empty()) continue;
+    --max_lines;
     const auto label = take_sym_number(line);
     const auto wire = take_sym_number(line);
     const auto component = take_sym_number(line);
@@ -68,6 +72,38 @@ base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
     return {};
   }));
   return names;
+}
+
+base::Result<std::vector<std::string>> read_first_names(std::string_view sym, std::size_t count) {
+  constexpr std::string_view kMain = "main.";
+  constexpr std::size_t kMaxNameBytes = 256;
+  const auto is_allowed = [](unsigned char letter) {
+    return std::isalnum(letter) != 0 ||
+           std::string_view("_$.[]").contains(static_cast<char>(letter));
+  };
+  std::vector<std::string> names;
+  const auto add = [&](const SymLine& line) -> base::Status {
+    if (!line.name.starts_with(kMain) || line.name.size() == kMain.size() ||
+        line.name.size() > kMaxNameBytes || !std::ranges::all_of(line.name, is_allowed))
+      return sym_error(line.number, "has no name of a signal of the main component");
+    if (std::cmp_not_equal(line.label, names.size() + 1))
+      return sym_error(line.number, "is not in the order of circom 2");
+    names.emplace_back(line.name.substr(kMain.size()));
+    return {};
+  };
+  ZKP_CHECK(for_each_sym_line(sym, add, count));
+  if (names.size() == count) return names;
+  return fault_in(base::Subject::sym, base::Reason::mismatch,
+                  fmt::format("it has {} signals, want at least {}", names.size(), count));
+}
+
+base::Result<std::vector<std::string>> read_public_names(std::string_view sym, std::size_t count) {
+  const auto check = [](const SymLine& line) -> base::Status {
+    if (line.wire == line.label) return {};
+    return sym_error(line.number, "has no public signal", base::Reason::mismatch);
+  };
+  ZKP_CHECK(for_each_sym_line(sym, check, count));
+  return read_first_names(sym, count);
 }
 
 base::Result<std::vector<Symbol>> read_symbols(std::string_view sym) {

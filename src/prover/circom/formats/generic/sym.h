@@ -19,6 +19,13 @@ namespace zkp::prover::circom {
 base::Result<std::vector<std::string>> read_wire_names(std::string_view sym,
                                                        std::uint32_t wire_count);
 
+// Returns the names of the first `count` signals without "main.", and reads no further. circom lists
+// the outputs first, then the public inputs, and then the private inputs. It fails with
+// invalid_argument if one is missing, or has a name that circom would not allow.
+base::Result<std::vector<std::string>> read_first_names(std::string_view sym, std::size_t count);
+// Does the same for the public signals, and also fails unless each has the wire of its place.
+base::Result<std::vector<std::string>> read_public_names(std::string_view sym, std::size_t count);
+
 struct Symbol {
   std::string_view name;
   std::optional<std::uint32_t> wire = {};  // A signal that circom has removed has no wire.

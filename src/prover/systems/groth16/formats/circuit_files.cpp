@@ -8,12 +8,14 @@
 #include <fmt/format.h>
 
 #include "base/os/file.h"
+#include "prover/circom/formats/generic/digest.h"
 #include "prover/circom/formats/points.h"
 #include "prover/circom/formats/r1cs_layout.h"
 #include "prover/math/msm/msm.h"
 #include "prover/math/pairing/pairing.h"
 #include "prover/systems/groth16/formats/stored_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
+#include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/key_shape.h"
 #include "prover/systems/groth16/setup.h"
 
@@ -112,7 +114,7 @@ class KeyComparison {
 
   base::Status check_all_points(const ProvingKeyHeader& header) const {
     ZKP_CHECK(check(zkey_.a, "A"));
-    ZKP_CHECK(check_b(header));
+    ZKP_CHECK(zkey_.b1.empty() ? check<G2Affine>(zkey_.b2, "B2") : check_b(header));
     ZKP_CHECK(check(zkey_.c, "C"));
     return check(zkey_.h, "H");
   }
@@ -212,10 +214,11 @@ class KeyComparison {
     return points;
   }
 
+  template <class Point = G1Affine>
   base::Status check(base::ByteView section, std::string_view name) const {
-    const std::size_t count = section.size() / zkey_.point_bytes<G1Affine>();
+    const std::size_t count = section.size() / zkey_.point_bytes<Point>();
     for (std::size_t begin = 0; begin < count; begin += kPointsAtOnce) {
-      ZKP_CHECK(read_piece<G1Affine>(section, name, begin));
+      ZKP_CHECK(read_piece<Point>(section, name, begin));
     }
     return {};
   }
@@ -345,7 +348,7 @@ base::Status check_development_key(const circom::ConstraintSystem& system, base:
   base::Secret<Trapdoor> trapdoor;
   if (trapdoor_bytes.size() == sizeof(Trapdoor))
     std::memcpy(&trapdoor.reveal_mutable(), trapdoor_bytes.data(), sizeof(Trapdoor));
-  if (zkey->is_from_arkworks || trapdoor_bytes.size() != sizeof(Trapdoor) ||
+  if (zkey->is_from_arkworks || zkey->encoding || trapdoor_bytes.size() != sizeof(Trapdoor) ||
       !is_usable(trapdoor.reveal(), header.domain_log2)) {
     return zkey->file.error("the secrets of its setup are missing or invalid");
   }
@@ -371,6 +374,26 @@ base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey_fi
   ZKP_TRY(const auto zkey, open_stored_key(zkey_file));
   ZKP_CHECK(check_matrices(KeyComparison(*zkey, options), *zkey, r1cs));
   return {};
+}
+
+base::Result<base::Bytes> mark_of_constraints(base::ByteView r1cs) {
+  ZKP_TRY(const circom::R1csLayout layout, circom::R1csLayout::parse(r1cs));
+  base::Bytes mark(kMarkOfConstraints.begin(), kMarkOfConstraints.end());
+  std::ranges::copy(circom::digest_of(layout.constraints), std::back_inserter(mark));
+  return mark;
+}
+
+base::Status check_made_for(base::ByteView r1cs, base::ByteView zkey_file,
+                            const CircuitCheckOptions& options) {
+  ZKP_TRY(const auto zkey, open_stored_key(zkey_file));
+  const std::string_view circuit_hash = base::as_text(zkey->contributions);
+  if (!circuit_hash.starts_with(kMarkOfConstraints))
+    return check_constraint_system(r1cs, zkey_file, options);
+  ZKP_TRY(const circom::R1csLayout layout, circom::R1csLayout::parse(r1cs));
+  ZKP_CHECK(check_sizes(layout, *zkey));
+  ZKP_TRY(const base::Bytes mark, mark_of_constraints(r1cs));
+  if (circuit_hash.starts_with(base::as_text(mark))) return {};
+  return zkey->file.error("it was made for other constraints", base::Reason::mismatch);
 }
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

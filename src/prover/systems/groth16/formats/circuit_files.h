@@ -55,4 +55,11 @@ base::Status check_development_key(const circom::ConstraintSystem& system, base:
 base::Status check_constraint_system(base::ByteView r1cs, base::ByteView zkey,
                                      const CircuitCheckOptions& options);
 
+// Returns what the circuit hash of a development key begins with: see kMarkOfConstraints.
+base::Result<base::Bytes> mark_of_constraints(base::ByteView r1cs);
+// Compares that mark if the key has one, and otherwise works like check_constraint_system(). It finds
+// mistakes, and not fraud, because anybody can write the mark.
+base::Status check_made_for(base::ByteView r1cs, base::ByteView zkey,
+                            const CircuitCheckOptions& options);
+
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

@@ -25,6 +25,10 @@ struct PointEncoding {
   }
 };
 
+inline constexpr PointEncoding kCompressed = {PointEncoding::Program::arkworks, true};
+template <class Point>
+void append_compressed(const Point& point, base::Bytes& out);
+
 // Decodes a list, or a part of it that starts at `first_index`, on the threads of the calling
 // oneTBB arena. Each point is checked as by circom::check_points(), and `file` words the errors.
 // REQUIRES: bytes.size() is a multiple of the size of a point.

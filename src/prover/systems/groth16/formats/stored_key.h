@@ -7,8 +7,8 @@
 #include "prover/systems/groth16/formats/foreign_points.h"
 #include "prover/systems/groth16/memory.h"
 
-// A proving key in one of the files that provers accept: a .zkey, or a key of arkworks with its
-// matrices. A malformed file gives invalid_argument.
+// A proving key in one of the files that provers accept: a .zkey, a compact key, or a key of
+// arkworks with its matrices. A malformed file gives invalid_argument.
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 
 // The parts of a key, as views into its file. They can be read piece by piece.
@@ -55,6 +55,7 @@ class StoredKey {
 
   circom::Container file = circom::Container::without_sections(circom::kZkeyFile);
   KeySizes sizes{};
+  // A compact key has no B1, and its A and B2 lack the points at infinity of private wires.
   base::ByteView a, b1, b2, c, h;
   std::optional<PointEncoding> encoding;  // A .zkey has none, and has the points of our memory.
   base::ByteView contributions;           // The record of the ceremony, section 10 of a .zkey.

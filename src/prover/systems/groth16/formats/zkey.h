@@ -16,7 +16,7 @@ base::Result<ProvingKey> read_zkey(base::ByteView file, circom::PointChecks chec
 // REQUIRES: `file` outlives the result.
 base::Result<std::unique_ptr<const StoredKey>> open_zkey(base::ByteView file);
 
-// The next four functions read a key of arkworks too.
+// The next four functions read compact keys and keys of arkworks too.
 // Checks that the parts have the sizes that they claim. REQUIRES: `file` outlives the result.
 base::Result<std::unique_ptr<const StoredKey>> open_stored_key(base::ByteView file);
 // The lists of a .zkey remain in the file. Without `checks`, their points are not read.

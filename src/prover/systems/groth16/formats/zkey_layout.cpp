@@ -6,6 +6,7 @@
 
 #include "prover/circom/formats/generic/container.h"
 #include "prover/systems/groth16/formats/arkworks_key.h"
+#include "prover/systems/groth16/formats/compact_key.h"
 
 namespace zkp::prover::systems::groth16::inline ZKP_CURVE {
 namespace {
@@ -29,9 +30,25 @@ base::Result<ZkeyLayout> ZkeyLayout::parse(base::ByteView bytes) {
                     "proofs and exports, but not for a ceremony");
   }
   ZKP_TRY(circom::Container container, circom::Container::parse(bytes, circom::kZkeyFile));
+  if (is_compact_key(bytes)) {
+    return container.error(
+        "this is a compact key, which has only what proofs need: use the .zkey that it was "
+        "exported from",
+        base::Reason::wrong_file);
+  }
   ZkeyLayout layout(std::move(container));
   ZKP_CHECK(layout.parse_header());
   ZKP_CHECK(layout.find_sections());
+  ZKP_CHECK(layout.check_contributions());
+  return layout;
+}
+
+base::Result<ZkeyLayout> ZkeyLayout::parse_without_lists(circom::Container container) {
+  ZkeyLayout layout(std::move(container));
+  ZKP_CHECK(layout.parse_header());
+  const std::uint64_t ic_count = std::uint64_t{layout.public_count} + 1;
+  ZKP_TRY(layout.ic, layout.file.section(zkey_section::kIc, ic_count * sizeof(G1Affine)));
+  ZKP_TRY(layout.contributions, layout.file.section(zkey_section::kContributions));
   ZKP_CHECK(layout.check_contributions());
   return layout;
 }
@@ -131,6 +148,12 @@ base::Status ZkeyLayout::check_term(const ZkeyTerm& term, std::size_t index) con
 
 std::uint32_t ZkeyLayout::contribution_count() const {
   return base::load_le<std::uint32_t>(&contributions[kCircuitHashBytes]);
+}
+
+std::size_t ZkeyLayout::row_step() const {
+  const bool has_moved_rows =
+      has_mark_of_arkworks(contributions) && contributions[kMarkOfArkworks.size()] != 0;
+  return has_moved_rows ? arkworks_steps(domain_log2).to_theirs : 1;
 }
 
 // Checks only that the records fill the section exactly. verify_contributions() checks the rest.

@@ -12,6 +12,9 @@ namespace zkey_section {
 inline constexpr std::uint32_t kProtocol = 1, kHeader = 2, kIc = 3, kCoefficients = 4, kA = 5,
                                kB1 = 6, kB2 = 7, kC = 8, kH = 9, kContributions = 10;
 inline constexpr std::uint32_t kCount = 10;
+// A compact key has these in place of sections 4 to 9. compact_key.h describes them.
+inline constexpr std::uint32_t kDictionary = 11, kPackedTerms = 12, kStoredWires = 13,
+                               kPackedG2 = 14, kPackedG1 = 15, kChecksum = 16;
 }  // namespace zkey_section
 
 // The header begins with the primes and three counts (wires, public signals, rows). Points follow.
@@ -32,6 +35,10 @@ inline constexpr std::uint32_t kMaxDomainLog2 = 27;
 inline constexpr std::string_view kMarkOfArkworks = "arkworks";
 bool has_mark_of_arkworks(base::ByteView contributions);
 
+// A key has no matrix C, so it cannot be compared with a whole constraint system. The circuit hash of
+// a development key therefore begins with these letters and the digest_of() section 2 of its .r1cs.
+inline constexpr std::string_view kMarkOfConstraints = "zkp r1cs";
+
 // An entry of section 4. `coefficient` points into the file.
 struct ZkeyTerm {
   std::uint32_t matrix, row, wire;
@@ -42,6 +49,8 @@ struct ZkeyTerm {
 // the header implies, and allocates nothing else.
 struct ZkeyLayout {
   static base::Result<ZkeyLayout> parse(base::ByteView bytes);
+  // Leaves out the matrices and the lists of points, so it takes a compact key too.
+  static base::Result<ZkeyLayout> parse_without_lists(circom::Container container);
   // Reads only sections 1 to 3. It checks only alpha and beta, whose pairing is in the JSON key.
   static base::Result<VerifyingKey> read_excerpt(base::ByteView bytes);
 
@@ -58,6 +67,8 @@ struct ZkeyLayout {
   // Checks that the entry lies within its matrix, and that its coefficient is below the prime.
   [[nodiscard]] base::Status check_term(const ZkeyTerm& term, std::size_t index) const;
   [[nodiscard]] std::uint32_t contribution_count() const;
+  // Row i of the key is constraint i times this number, modulo the size of the domain.
+  [[nodiscard]] std::size_t row_step() const;
 
  private:
   explicit ZkeyLayout(circom::Container container) : file(std::move(container)) {}

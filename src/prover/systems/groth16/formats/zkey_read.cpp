@@ -5,6 +5,7 @@
 #include "prover/circom/formats/points.h"
 #include "prover/math/parallel/loops.h"
 #include "prover/systems/groth16/formats/arkworks_key.h"
+#include "prover/systems/groth16/formats/compact_key.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_layout.h"
 #include "prover/systems/groth16/key_shape.h"
@@ -51,14 +52,13 @@ bool are_plain(UnalignedSpan<KeyTerm> terms, std::size_t begin, std::size_t end,
 
 class StoredZkey final : public StoredKey {
  public:
-  explicit StoredZkey(ZkeyLayout layout) : layout_(std::move(layout)) {
+  explicit StoredZkey(ZkeyLayout layout)
+      : layout_(std::move(layout)), row_step_(layout_.row_step()) {
     sizes = {layout_.wire_count, layout_.public_count, std::uint64_t{1} << layout_.domain_log2,
              layout_.coefficient_count};
     a = layout_.a, b1 = layout_.b1, b2 = layout_.b2, c = layout_.c, h = layout_.h;
     contributions = layout_.contributions;
     is_from_arkworks = has_mark_of_arkworks(contributions);
-    if (is_from_arkworks && contributions[kMarkOfArkworks.size()] != 0)
-      row_step_ = arkworks_steps(layout_.domain_log2).to_theirs;
   }
 
   [[nodiscard]] base::Result<ProvingKeyHeader> read_header() const override {
@@ -113,7 +113,7 @@ class StoredZkey final : public StoredKey {
   }
 
   ZkeyLayout layout_;
-  std::size_t row_step_ = 1;
+  std::size_t row_step_;
 };
 
 }  // namespace
@@ -124,6 +124,7 @@ base::Result<std::unique_ptr<const StoredKey>> open_zkey(base::ByteView bytes) {
 }
 
 base::Result<std::unique_ptr<const StoredKey>> open_stored_key(base::ByteView file) {
+  if (is_compact_key(file)) return open_compact_key(file);
   return is_arkworks_key(file) ? open_arkworks_key(file) : open_zkey(file);
 }
 

@@ -116,14 +116,20 @@ class Groth16System final : public ProofSystem {
                                                            .random = job.random,
                                                            .stop = job.stop,
                                                            .evict = files.evict}));
-    // A key of arkworks is converted in memory, beside its file.
-    const std::uint64_t file_bytes = is_arkworks_key(files.key) ? files.key.size() : 0;
+    // These keys are converted in memory, beside their files.
+    const std::uint64_t file_bytes =
+        is_arkworks_key(files.key) || is_compact_key(files.key) ? files.key.size() : 0;
     return KeyFacts{
         .verification_key_json = write_verification_key_json(facts.verifying),
         .wire_count = facts.sizes.wire_count,
         .public_count = facts.verifying.public_count(),
         .constraint_count = facts.constraint_count,
         .proof_memory_bytes = file_bytes + predicted_memory_bytes(facts.sizes, kUsualMaxThreads)};
+  }
+
+  base::Status check_made_for(base::ByteView r1cs, base::ByteView zkey,
+                              const Job& job) const override {
+    return groth16::check_made_for(r1cs, zkey, {job.kernels, job.random, job.stop});
   }
 
   base::Result<std::uint32_t> public_count(base::ByteView zkey) const override {
@@ -177,6 +183,14 @@ class Groth16System final : public ProofSystem {
 };
 
 }  // namespace
+
+base::Result<std::unique_ptr<const LoadedKey>> load_compact_key(base::ByteView file,
+                                                                PointsAhead ahead) {
+  ZKP_TRY(const auto stored, open_compact_key(file, std::move(ahead)));
+  ZKP_TRY(auto key, stored->view(circom::PointChecks::curve));
+  return std::unique_ptr<const LoadedKey>(
+      std::make_unique<Groth16Key>(std::move(key), file, math::G1Params::kHasCofactor));
+}
 
 const ProofSystem& proof_system() {
   static const ProofSystem& only = *new Groth16System;  // Other threads may outlive main().

@@ -112,7 +112,7 @@ base::Bytes without_contributions(const TranscriptHash& circuit_hash) {
   return section;
 }
 
-base::Bytes write_development_key(systems::groth16::ProvingKey key) {
+base::Bytes write_development_key(systems::groth16::ProvingKey key, base::ByteView mark) {
   Transcript hash;
   add_header_points(hash, key);
   hash.add_list(key.verifying.ic);
@@ -122,6 +122,7 @@ base::Bytes write_development_key(systems::groth16::ProvingKey key) {
   hash.add_list(key.b1);
   hash.add_list(key.b2);
   key.contributions = without_contributions(hash.finish());
+  std::ranges::copy(mark, key.contributions.begin());
   return systems::groth16::write_zkey(key);
 }
 

@@ -37,7 +37,7 @@ base::Result<TranscriptHash> circuit_hash_of(const systems::groth16::ZkeyLayout&
 base::Bytes without_contributions(const TranscriptHash& circuit_hash);
 
 // Returns the .zkey of a development key, which belongs to no ceremony. Its circuit hash covers the
-// points of H as they are in the file.
-base::Bytes write_development_key(systems::groth16::ProvingKey key);
+// points of H as they are in the file, but its first bytes are those of `mark`.
+base::Bytes write_development_key(systems::groth16::ProvingKey key, base::ByteView mark = {});
 
 }  // namespace zkp::prover::tools::trusted_setup::inline ZKP_CURVE

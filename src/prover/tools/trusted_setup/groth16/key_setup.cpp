@@ -4,6 +4,7 @@
 #include "prover/circom/formats/r1cs.h"
 #include "prover/circom/formats/r1cs_layout.h"
 #include "prover/math/parallel/threads.h"
+#include "prover/systems/groth16/formats/circuit_files.h"
 #include "prover/systems/groth16/formats/json.h"
 #include "prover/systems/groth16/formats/zkey.h"
 #include "prover/systems/groth16/formats/zkey_json.h"
@@ -57,7 +58,8 @@ class Groth16Ceremony final : public KeyCeremony {
                                                  const Job& job) const override {
     ZKP_TRY(const auto system, circom::read_r1cs(r1cs));
     ZKP_TRY(groth16::ProvingKey key, groth16::setup(system, job));
-    return write_development_key(std::move(key));
+    ZKP_TRY(const base::Bytes mark, groth16::mark_of_constraints(r1cs));
+    return write_development_key(std::move(key), mark);
   }
 
   base::Status check_layout(base::ByteView zkey) const override {

@@ -51,15 +51,24 @@ export class Operations {
   // --- keys ---
 
   async loadKey(file: RemoteFile, maxBytes: number): Promise<Held> {
-    const bytes = await receive(this.instance, this.read, file, maxBytes);
+    const { instance } = this;
+    const arrival = instance.exports.zkp_wasm_begin_key();
+    let bytes: Block | undefined;
     try {
-      const [id] = this.instance.call("zkp_key_borrow", [bytes, 0], 1);
+      bytes = await receive(instance, this.read, file, maxBytes, (beginning) => instance.call("zkp_wasm_continue_key", [arrival, beginning]));
+      const [id] = instance.call("zkp_wasm_finish_key", [arrival, bytes], 1);
       this.keys.set(id, bytes);
       return { id, fileBytes: bytes.size, memoryBytes: this.keyMemoryBytes(id) };
     } catch (error) {
-      this.instance.free(bytes);
+      if (bytes) instance.free(bytes);
       throw error;
+    } finally {
+      instance.exports.zkp_wasm_free_arrival(arrival);
     }
+  }
+
+  async refuseStaleKey(key: number, r1cs: RemoteFile, name: string): Promise<void> {
+    await this.withFile(r1cs, (bytes) => this.instance.call("zkp_wasm_refuse_stale_key", [key, bytes, name]));
   }
 
   /** Returns the timing for which the key's cache was made, if it has one. */

@@ -22,8 +22,14 @@ export async function isSame(pieces: AsyncIterable<Uint8Array>, held: () => Uint
   return offset === held().length;
 }
 
-/** Each piece goes to its place in the instance's memory as it arrives. The caller frees the block. */
-export async function receive(instance: Instance, read: Read, file: RemoteFile, maxBytes = 2 ** 32 - 1): Promise<Block> {
+/** Each piece goes to its place in the instance's memory as it arrives, and `onGrowth` gets all so far. The caller frees the block. */
+export async function receive(
+  instance: Instance,
+  read: Read,
+  file: RemoteFile,
+  maxBytes = 2 ** 32 - 1,
+  onGrowth?: (beginning: Block) => void,
+): Promise<Block> {
   let block = instance.allocate(Math.min(maxBytes, file.sizeBytes ?? 0));
   let size = 0;
   try {
@@ -34,6 +40,7 @@ export async function receive(instance: Instance, read: Read, file: RemoteFile, 
       instance.view(block).set(piece, size);
       discard(piece);
       size = end;
+      onGrowth?.({ pointer: block.pointer, size });
     }
     return size === block.size ? block : instance.resize(block, size);
   } catch (error) {

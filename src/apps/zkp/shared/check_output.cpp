@@ -1,4 +1,4 @@
-#include "apps/zkp/circom/check_output.h"
+#include "apps/zkp/shared/check_output.h"
 
 #include <filesystem>
 
@@ -18,37 +18,6 @@ using prover::tools::check::Verdict;
 
 constexpr std::array kSeverities{"error", "warning", "undecided"};
 constexpr std::array kVerdicts{"proved_unique", "not_unique", "undecided"};
-
-void print_line(std::string_view label, const std::string& text) {
-  fmt::print("  {:<10}{}\n", label, cli::printable(text));
-}
-
-void print_finding(const ShownFinding& shown) {
-  constexpr std::size_t kMaxFiles = 2;
-  const CircuitFinding& finding = shown.finding;
-  fmt::print("{}: {}\n",
-             finding.is_accepted() ? "accepted" : kSeverities[std::to_underlying(finding.severity)],
-             cli::printable(finding.is_accepted() ? finding.id : finding.message));
-  if (finding.is_accepted()) return print_line("Reason:", finding.accepted_because);
-  if (!finding.instance.empty()) {
-    print_line("In:", finding.instance + (shown.place ? fmt::format(", {}:{}", shown.place->path,
-                                                                    shown.place->line)
-                                                      : ""));
-  }
-  print_line("Advice:", finding.advice);
-  if (!shown.witness_files.empty()) {
-    const auto files =
-        std::span(shown.witness_files).first(std::min(shown.witness_files.size(), kMaxFiles));
-    const std::size_t more = shown.witness_files.size() - files.size();
-    print_line("Evidence:", fmt::format("{}{}", fmt::join(files, ", "),
-                                        more == 0 ? "" : fmt::format(" and {} more", more)));
-  } else if (!finding.witnesses.empty()) {
-    print_line("Evidence:", finding.witnesses.size() == 1
-                                ? "a witness, which --output FOLDER writes"
-                                : "two witnesses, which --output FOLDER writes");
-  }
-  print_line("Id:", finding.id);
-}
 
 void print_verdicts(const prover::tools::check::CircuitReport& report) {
   constexpr std::size_t kMaxNames = 8;
@@ -86,11 +55,52 @@ std::string uri_of(const std::filesystem::path& path) {
 
 }  // namespace
 
-void print_check(const ShownCheck& check) {
-  for (const ShownFinding& finding : check.findings) {
-    print_finding(finding);
-    fmt::print("\n");
+std::optional<prover::tools::explain::SignalPlace> place_of(
+    const CircuitFinding& finding, std::span<const prover::tools::explain::SourceFile> sources) {
+  if (finding.failed_line)
+    return find_line(sources, finding.failed_line->definition, finding.failed_line->line);
+  auto own = find_signal(sources, finding.signal);
+  if (own && own->is_hint) return own;
+  for (const std::string& signal : finding.copied_signals) {
+    if (auto place = find_signal(sources, signal); place && place->is_hint) return place;
   }
+  return own;
+}
+
+std::string describe_finding(const ShownFinding& shown) {
+  constexpr std::size_t kMaxFiles = 2;
+  const CircuitFinding& finding = shown.finding;
+  std::string text = fmt::format(
+      "{}: {}",
+      finding.is_accepted() ? "accepted" : kSeverities[std::to_underlying(finding.severity)],
+      cli::printable(finding.is_accepted() ? finding.id : finding.message));
+  const auto add_line = [&](std::string_view label, const std::string& line) {
+    return text += fmt::format("\n  {:<10}{}", label, cli::printable(line));
+  };
+  if (finding.is_accepted()) return add_line("Reason:", finding.accepted_because);
+  if (!finding.instance.empty()) {
+    add_line("In:",
+             finding.instance +
+                 (shown.place ? fmt::format(", {}:{}", shown.place->path, shown.place->line) : ""));
+  }
+  add_line("Advice:", finding.advice);
+  if (!shown.witness_files.empty()) {
+    const auto files =
+        std::span(shown.witness_files).first(std::min(shown.witness_files.size(), kMaxFiles));
+    const std::size_t more = shown.witness_files.size() - files.size();
+    add_line("Evidence:", fmt::format("{}{}", fmt::join(files, ", "),
+                                      more == 0 ? "" : fmt::format(" and {} more", more)));
+  } else if (!finding.witnesses.empty()) {
+    add_line("Evidence:", finding.witnesses.size() == 1
+                              ? "a witness, which --output FOLDER writes"
+                              : "two witnesses, which --output FOLDER writes");
+  }
+  return add_line("Id:", finding.id);
+}
+
+void print_check(const ShownCheck& check) {
+  for (const ShownFinding& finding : check.findings)
+    fmt::print("{}\n\n", describe_finding(finding));
   if (!check.findings.empty() &&
       std::ranges::none_of(check.findings,
                            [](const ShownFinding& shown) { return shown.place.has_value(); })) {

@@ -21,6 +21,13 @@ struct ShownCheck {
   std::vector<ShownFinding> findings;
 };
 
+// Finds the line of the source that a finding is about.
+std::optional<prover::tools::explain::SignalPlace> place_of(
+    const prover::tools::check::CircuitFinding& finding,
+    std::span<const prover::tools::explain::SourceFile> sources);
+
+// Returns several lines, without a final line feed.
+std::string describe_finding(const ShownFinding& shown);
 void print_check(const ShownCheck& check);
 // Sets the members of the report of --json.
 void report_check(const ShownCheck& check);
