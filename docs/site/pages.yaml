@@ -3,6 +3,7 @@ navigation:
   Start:
     index: docs/guides/start.md
     circuits: docs/guides/circuits.md
+    projects: docs/guides/projects.md
     checking-circuits: docs/guides/checking-circuits.md
     keys: docs/guides/keys.md
     ceremony: docs/guides/ceremony.md

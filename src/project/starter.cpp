@@ -24,7 +24,7 @@ base::Result<std::vector<std::filesystem::path>> write_starter(
     if (error) return base::file_error(paths[i].parent_path(), "make the folder", error.value());
     ZKP_TRY(auto file, base::NewFile::create_unlisted(paths[i], base::kPublicFileMode));
     ZKP_CHECK(file.append(base::as_bytes(starter_texts()[i])));
-    ZKP_CHECK(file.save(base::NewFile::Existing::keep));
+    ZKP_CHECK(file.save());
   }
   return paths;
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-import { testdata } from "../harness/files.mjs";
+import { sha256, testdata } from "../harness/files.mjs";
 import { assertProves, attempt, changeWorkers, configure, openPage } from "./project.mjs";
 import { PRODUCT, published, SEMAPHORE, startSite } from "./project.mjs";
 
@@ -42,6 +42,27 @@ async function testFiles(test, browser) {
     await assertRefused(browser, { ...PRODUCT, wasm: "missing.wasm" }, undefined, /missing\.wasm.*404/);
     await assertRefused(browser, { ...PRODUCT, zkey: SEMAPHORE.zkey }, undefined, /product\.wasm/);
     await assertProves(browser, PRODUCT);
+  });
+
+  await test("a compact key proves as it arrives, and a damaged or exchanged file is refused, also on a later visit", async (t) => {
+    const site = await startSite(t);
+    const pinned = (name) => ({ url: `/data/${name}`, sha256: sha256(readFileSync(testdata(name))) });
+    const circuit = { ...PRODUCT, wasm: pinned("product.wasm"), zkey: pinned("product.web.zkey") };
+    const key = readFileSync(testdata("product.web.zkey"));
+    const serve = (bytes) => (request, response) =>
+      request.headers["if-none-match"] === `"${sha256(bytes)}"`
+        ? response.writeHead(304).end()
+        : response.writeHead(200, { ETag: `"${sha256(bytes)}"` }).write(bytes.subarray(0, -100), () => response.end(bytes.subarray(-100)));
+    for (const bytes of [key.with(-50, key.at(-50) ^ 1), key, readFileSync(testdata("product.zkey")), key]) {
+      site.handlers.set(circuit.zkey.url, serve(bytes));
+      await openPage(browser, site);
+      if (bytes === key) await assertProves(browser, circuit);
+      else await assertRefused(browser, circuit, "invalid_argument", /product\.web\.zkey is damaged, or is another file/);
+    }
+    const wasm = { ...circuit.wasm, sha256: circuit.zkey.sha256 };
+    await assertRefused(browser, { ...circuit, wasm }, "invalid_argument", /product\.wasm is damaged, or is another file/);
+    site.put("/damaged.zkey", key.with(-50, key.at(-50) ^ 1));
+    await assertRefused(browser, { ...PRODUCT, zkey: "/damaged.zkey" }, undefined, /damaged\.zkey.*checksum/);
   });
 }
 

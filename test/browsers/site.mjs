@@ -1,6 +1,8 @@
 // A website on this machine, as a server of static files would be.
-import { createReadStream, statSync } from "node:fs";
+import { createReadStream, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { gzipSync } from "node:zlib";
 import { serveHttp } from "../harness/network.mjs";
 
 /** With these headers, a page is cross-origin isolated. */
@@ -14,6 +16,10 @@ const TYPES = {
   ".wasm": "application/wasm",
 };
 
+const packedFiles = new Map();
+/** Returns the file's bytes with gzip. Only the first call packs them. */
+export const gzipped = (file) => packedFiles.getOrInsertComputed(file, () => gzipSync(readFileSync(file)));
+
 export class Site {
   /** By path: functions that answer in the place of a file. */
   handlers = new Map();
@@ -21,6 +27,9 @@ export class Site {
   otherwise;
   /** What was asked for, except from handlers: { path, status, bytes }. */
   requests = [];
+  /** If this is set, files come with gzip, over one link of so many Mbit/s. */
+  linkMbit;
+  #linkFreeAtMs = 0;
 
   /** `folders` maps paths that end in a slash to folders. `headers` go with all answers. */
   static async start(folders = {}, headers = {}) {
@@ -42,6 +51,18 @@ export class Site {
     return prefix && join(this.folders[prefix], path.slice(prefix.length));
   }
 
+  async #sendOverLink(bytes, response) {
+    const PIECE_BYTES = 16384;
+    for (let at = 0; at < bytes.length; at += PIECE_BYTES) {
+      const piece = bytes.subarray(at, at + PIECE_BYTES);
+      // A timer that is a little late does not leave the link idle.
+      this.#linkFreeAtMs = Math.max(this.#linkFreeAtMs, performance.now() - (at === 0 ? 0 : 20)) + piece.length / (125 * this.linkMbit);
+      await setTimeout(Math.max(this.#linkFreeAtMs - performance.now(), 0));
+      response.write(piece);
+    }
+    response.end();
+  }
+
   #answer(request, response) {
     const path = decodeURI(new URL(request.url, this.origin).pathname).replace(/\/$/, "/index.html");
     const type = TYPES[extname(path)] ?? "application/octet-stream";
@@ -55,7 +76,9 @@ export class Site {
     const tag = stat?.isFile() && `"${stat.size}-${stat.mtimeMs}"`;
     const status = !tag ? 404 : request.headers["if-none-match"] === tag ? 304 : 200;
     const hasBody = status === 200 && request.method !== "HEAD";
-    this.requests.push({ path, status, bytes: hasBody ? stat.size : 0 });
+    const packed = hasBody && this.linkMbit && gzipped(file);
+    this.requests.push({ path, status, bytes: hasBody ? (packed?.length ?? stat.size) : 0 });
+    if (packed) return this.#sendOverLink(packed, response.writeHead(200, { ETag: tag, "Content-Encoding": "gzip" }));
     response.writeHead(status, { ...(tag && { ETag: tag }), ...(status === 200 && { "Content-Length": stat.size }) });
     if (hasBody) createReadStream(file, { highWaterMark: 1 << 20 }).pipe(response);
     else response.end();

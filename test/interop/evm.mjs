@@ -15,9 +15,11 @@ export const viaIR = (settings) =>
   solc.version().localeCompare("0.8.13", "en", { numeric: true }) >= 0 ? [{ ...settings, viaIR: true }] : [];
 
 // The last contract of the source: its name, ABI and code. A warning is an error, unless `lenient` is set.
-export function compile(source, settings = plain, { lenient = false } = {}) {
-  const outputSelection = { "*": { "*": ["abi", "evm.bytecode.object", "evm.methodIdentifiers"] } };
-  const input = { language: "Solidity", sources: { "verifier.sol": { content: source } }, settings: { ...settings, outputSelection } };
+// `imports` has the texts of further files.
+export function compile(source, settings = plain, { lenient = false, imports = {} } = {}) {
+  const outputSelection = { "*": { "*": ["abi", "evm.bytecode.object", "evm.deployedBytecode.object", "evm.methodIdentifiers"] } };
+  const sources = Object.fromEntries(Object.entries({ "verifier.sol": source, ...imports }).map(([name, content]) => [name, { content }]));
+  const input = { language: "Solidity", sources, settings: { ...settings, outputSelection } };
   const { errors = [], contracts } = JSON.parse(solc.compile(JSON.stringify(input)));
   const findings = errors.filter(({ severity }) => severity === "error" || !lenient);
   assert.deepEqual(
@@ -26,7 +28,13 @@ export function compile(source, settings = plain, { lenient = false } = {}) {
   );
   const [, name] = [...source.matchAll(/^contract (\w+)/gm)].at(-1);
   const { abi, evm } = contracts["verifier.sol"][name];
-  return { name, abi, code: Buffer.from(evm.bytecode.object, "hex"), selectors: evm.methodIdentifiers };
+  return {
+    name,
+    abi,
+    code: Buffer.from(evm.bytecode.object, "hex"),
+    deployedCode: evm.deployedBytecode.object,
+    selectors: evm.methodIdentifiers,
+  };
 }
 
 // The numbers in the text of `zkey export soliditycalldata`. All parameters of verifyProof are arrays of a fixed size, so

@@ -1,5 +1,5 @@
 // Exchanges files and proofs with snarkjs and circom, in both directions. The job interop also runs solidity.mjs, plonk.mjs,
-// bls12_381.mjs, tutorial.mjs, forgeable.mjs, explain.mjs, circuit_check.mjs, timing.mjs and circomlib.mjs.
+// bls12_381.mjs, tutorial.mjs, forgeable.mjs, explain.mjs, circuit_check.mjs, projects.mjs, timing.mjs and circomlib.mjs.
 //
 //   ZKP=build/release/bin/zkp node test/interop/run.mjs
 import { runChecks } from "./tools.mjs";

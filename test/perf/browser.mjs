@@ -1,30 +1,31 @@
 // Groth16 in a browser, from inputs to proof, in turn with snarkjs' build for browsers.
 //
 //   node test/perf/browser.mjs [--circuits semaphore,sha256,large] [--rounds 5] [--later 3] [--isolation both|on|off]
-//     [--only zkp|snarkjs] [--prepared semaphore] [--firefox] [--flag=ARGUMENT]... [--client FOLDER] [--folder FOLDER]
+//     [--only zkp|snarkjs] [--prepared semaphore] [--firefox] [--flag=ARGUMENT]... [--client FOLDER] [--folder FOLDER] [--mbit 20]
 //
 // Each round starts a browser with an empty profile for each prover, and waits until it is quiet. The first proof is timed
 // in the page, from before the library's import, and loads all files from a server on this machine. --later proofs follow,
 // and for the circuits in --prepared as many with a prepared key. snarkjs verifies all proofs. Prints medians and their ratios.
 //
+// With --mbit, all files come with gzip over a link of that speed, and zkp gets the pinned files of `zkp export --for web`.
 // --flag goes to the browser. --client is in the place of clients/js/dist. --folder keeps the circuits for the next run, in
 // folders with circuit.wasm, circuit.zkey, input.json and perhaps circuit.r1cs; --circuits can name any that are there.
 // If such a folder has circuit.zkey.prepared, the prepared proofs use that cache, whatever
 // --prepared says. So `--folder ~/circuits --circuits vote` measures your files in ~/circuits/vote.
 // Needs `scripts/ci clients browsers` to have run, Linux, and a machine that does nothing else.
 import assert from "node:assert/strict";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 
 import { Browser, versionOf } from "../browsers/browser.mjs";
-import { ISOLATION, Site } from "../browsers/site.mjs";
+import { gzipped, ISOLATION, Site } from "../browsers/site.mjs";
 import { top } from "../harness/files.mjs";
 import { endCurves, interop } from "../harness/programs.mjs";
 import { circuitIn } from "./circuits.mjs";
-import { described, file, median, useFolder } from "./in_turn.mjs";
+import { described, file, median, run, useFolder, zkp } from "./in_turn.mjs";
 import { becomeQuiet, watch } from "./process_group.mjs";
 
 const { values: options } = parseArgs({
@@ -39,6 +40,7 @@ const { values: options } = parseArgs({
     flag: { type: "string", multiple: true, default: [] },
     client: { type: "string", default: join(top, "clients/js/dist") },
     folder: { type: "string" },
+    mbit: { type: "string" },
   },
 });
 const snarkjs = interop("snarkjs");
@@ -51,7 +53,7 @@ assert.ok(provers.length > 0 && isolations, "want --only zkp|snarkjs and --isola
 assert.ok(versionOf(kind), `${kind} is not installed`);
 
 // In the page. A timer that is late shows for how long the page's thread was blocked.
-async function prove(url, inputs) {
+async function prove(url, inputs, { wasm = "/circuit.wasm", zkey = "/circuit.zkey" }) {
   const [begin, TIMER_MS] = [performance.now(), 10];
   let [last, blockedMs] = [begin, 0];
   function tick() {
@@ -65,7 +67,7 @@ async function prove(url, inputs) {
         document.head.append(Object.assign(document.createElement("script"), { src: url, onload, onerror }));
       })
     : await import(location.origin + url);
-  const result = await globalThis.library.groth16.fullProve(inputs, "/circuit.wasm", "/circuit.zkey");
+  const result = await globalThis.library.groth16.fullProve(inputs, wasm, zkey);
   const ms = performance.now() - begin;
   tick();
   clearInterval(timer);
@@ -85,10 +87,11 @@ async function prepare(files) {
 /** One browser's figures. */
 async function measure(prover, circuit, isIsolated) {
   const site = await Site.start({ ...folders, "/": circuit.folder }, isIsolated ? ISOLATION : {});
+  site.linkMbit = options.mbit && Number(options.mbit);
   const browser = await Browser.create(kind, options.flag);
   const results = [];
   async function proveOnce() {
-    const { result, ...times } = await browser.run(prove, LIBRARIES[prover], circuit.inputs);
+    const { result, ...times } = await browser.run(prove, LIBRARIES[prover], circuit.inputs, prover === "zkp" ? circuit.webFiles : {});
     results.push(result);
     return times;
   }
@@ -161,8 +164,20 @@ function preparationOf(name, folder) {
   return existsSync(join(folder, "circuit.r1cs")) ? { r1cs: "/circuit.r1cs" } : {};
 }
 
-async function compare({ name, folder, zkey, inputs }) {
-  const circuit = { folder, inputs, preparation: preparationOf(name, folder) };
+/** Also packs all files that pages load, so that no proof waits for that. */
+function exportForWeb({ name, folder, zkey, wasm }) {
+  const files = JSON.parse(run([...zkp, "export", "--for", "web", zkey, wasm, "--output", folder]));
+  for (const place of [folder, ...Object.values(folders)]) {
+    for (const each of globSync("*.{js,wasm,zkey}", { cwd: place })) gzipped(join(place, each));
+  }
+  const sizes = [readFileSync(zkey), gzipped(zkey), readFileSync(join(folder, files.zkey.url))].map(({ length }) => length);
+  console.log(`\n${name}: the .zkey has ${sizes[0]} bytes, ${sizes[1]} with gzip, and the compact key ${sizes[2]}`);
+  return files;
+}
+
+async function compare({ name, folder, zkey, wasm, inputs }) {
+  const webFiles = options.mbit ? exportForWeb({ name, folder, zkey, wasm }) : {};
+  const circuit = { folder, inputs, webFiles, preparation: !options.mbit && preparationOf(name, folder) };
   const key = await snarkjs.zKey.exportVerificationKey(zkey);
   let expectedSignals;
   for (const isIsolated of isolations) {

@@ -52,8 +52,6 @@ Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times) {
   return digest;
 }
 
-std::string digest_name(const Sha256Digest& digest) { return "sha256:" + to_hex(digest); }
-
 Result<Sha256Digest> parse_digest_name(std::string_view name) {
   const Error wrong{ErrorCode::invalid_argument, "want sha256: and 64 hexadecimal digits"};
   if (!name.starts_with("sha256:")) return wrong;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "base/bytes.h"
+#include "base/hex.h"
 #include "base/result.h"
 
 // Computes SHA-256 digests, and converts them to and from text.
@@ -19,7 +20,7 @@ Sha256Digest sha256(ByteView bytes);
 Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times);
 
 // Returns "sha256:" and 64 hexadecimal digits. Stored files are known by this name everywhere.
-std::string digest_name(const Sha256Digest& digest);
+inline std::string digest_name(const Sha256Digest& digest) { return "sha256:" + to_hex(digest); }
 Result<Sha256Digest> parse_digest_name(std::string_view name);
 
 // Computes SHA-256 of bytes that arrive in pieces.

@@ -1,4 +1,4 @@
-// Implements, with libsodium, the parts of sha256.h that ceremonies need.
+// Implements, with libsodium, the parts of sha256.h that commands need.
 #include <sodium/crypto_hash_sha256.h>
 
 #include "base/crypto/sha256.h"
@@ -23,6 +23,8 @@ Sha256Digest Sha256Stream::finish() {
   crypto_hash_sha256_final(&state_->hash, digest.data());
   return digest;
 }
+
+Sha256Digest sha256(ByteView bytes) { return repeated_sha256(bytes, 1); }
 
 Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times) {
   Sha256Digest digest;

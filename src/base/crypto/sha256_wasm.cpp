@@ -1,4 +1,4 @@
-// Implements, for WebAssembly, the parts of sha256.h that ceremonies need.
+// Implements, for WebAssembly, the parts of sha256.h that commands need.
 #include "base/assert.h"
 #include "base/crypto/sha256.h"
 #include "base/os/host.h"
@@ -22,6 +22,9 @@ Sha256Digest Sha256Stream::finish() {
   ZKP_ASSERT(host::call("finishHash", {state_->hash, std::span<std::uint8_t>(digest)}) == 0);
   return digest;
 }
+
+// The module ceremony/judge replaces this function with the one of its browser.
+[[gnu::weak]] Sha256Digest sha256(ByteView bytes) { return repeated_sha256(bytes, 1); }
 
 Sha256Digest repeated_sha256(ByteView bytes, std::uint32_t times) {
   Sha256Digest digest;

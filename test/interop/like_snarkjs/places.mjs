@@ -53,7 +53,7 @@ async function makePlace(folder, { addon, hasWasm, hasSnarkjs, url, env = {} }, 
   return { folder, env, url, use };
 }
 
-export async function makePlaces(url, { hasSnarkjs }) {
+export async function makePlaces(url, { hasSnarkjs, only }) {
   const addon = resolve(dirname(zkpProgram), "../lib/zkp.node");
   const env = { ZKP_PROGRAM: zkpProgram };
   if (!existsSync(addon)) skip(`like snarkjs, with the addon: there is no ${addon}`);
@@ -68,6 +68,7 @@ export async function makePlaces(url, { hasSnarkjs }) {
   };
   const places = {};
   for (const [name, [options, expected]] of Object.entries(wanted)) {
+    if (only && !only.includes(name)) continue;
     places[name] = await makePlace(file(`like-${name}-${hasSnarkjs}`), { ...options, hasSnarkjs }, expected);
   }
   return places;

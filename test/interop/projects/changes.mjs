@@ -84,7 +84,10 @@ class SumProject extends Project {
 }
 
 const recipeChanges = (project) => [
-  ...["own", "beside", "deep", "library"].map((name) => [new RegExp(`${name === "own" ? "sum" : name}.circom has changed`), () => project.change(name)]),
+  ...["own", "beside", "deep", "library"].map((name) => [
+    new RegExp(`${name === "own" ? "sum" : name}.circom has changed`),
+    () => project.change(name),
+  ]),
   [/the main component is/, () => project.change("parameter")],
   [/first.library.circom is new/, () => ((project.library = "first/library.circom"), project.change("library"))],
   [/options is '--O2/, () => project.replace("zkp.toml", "optimization = 1", "optimization = 2")],

@@ -4,9 +4,10 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { jsonIn, writeFiles } from "../../harness/files.mjs";
+import { jsonIn, top, writeFiles } from "../../harness/files.mjs";
 import { assertSnarkjsAccepts, zkpProgram } from "../../harness/programs.mjs";
-import { file, here } from "../tools.mjs";
+import { inEach, makePlaces } from "../like_snarkjs/places.mjs";
+import { file, here, skip } from "../tools.mjs";
 
 export class Project {
   /** Further variables for zkp. */
@@ -67,4 +68,14 @@ export class Project {
     await assertSnarkjsAccepts(result, this.path(`zkp-build/${circuit}/verification_key.json`));
     return result.publicSignals;
   }
+}
+
+export const hasWasm = existsSync(join(top, "clients/js/dist/zkp-wasm.js"));
+if (!hasWasm) skip("projects and compact keys with WebAssembly");
+
+let places;
+/** Calls `body` with the JavaScript package, once for each of its provers. */
+export async function withEachProver(body) {
+  places ??= await makePlaces(undefined, { only: hasWasm ? ["native", "wasm"] : ["native"] });
+  await inEach(places, body);
 }

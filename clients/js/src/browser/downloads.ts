@@ -17,7 +17,8 @@ function failDownload(error: unknown): never {
 const PIN = "#sha256=";
 export const withPin = (url: string, digits: string): string => url.split("#")[0] + PIN + digits;
 
-const forget = (url: string) => Promise.all([KEYS, CACHES].map((name) => inStore(name, (store) => store.delete(url, { ignoreVary: true }))));
+const forget = (url: string) =>
+  Promise.all([KEYS, CACHES].map((name) => inStore(name, (store) => store.delete(url, { ignoreVary: true }))));
 
 /** The stream of pieces ends only after `storing` has settled. It fails at its end if `name` pins another file. */
 function responseToSource(name: string, response: Response, storing?: Promise<unknown>): Source {

@@ -9,7 +9,21 @@ import { endAs, run, type Ending } from "./child.js";
 import { findProject } from "./project/project.js";
 import { switchProject } from "./switch.js";
 
-const FILE_COMMANDS = ["init", "build", "test", "prove", "verify", ...Object.keys(SYSTEMS), "zkey", "wtns", "powersoftau", "r1cs", "file", "audit", "export"];
+const FILE_COMMANDS = [
+  "init",
+  "build",
+  "test",
+  "prove",
+  "verify",
+  ...Object.keys(SYSTEMS),
+  "zkey",
+  "wtns",
+  "powersoftau",
+  "r1cs",
+  "file",
+  "audit",
+  "export",
+];
 
 const USAGE = `Replaces snarkjs in the project of the current folder, which has a lock file of npm, pnpm, Yarn or Bun.
 

@@ -41,7 +41,13 @@ export interface Task {
   key_revoked?: boolean;
   expires_at?: string;
   /** The result of a share has only `answer`. */
-  result?: { proof: ProofResult["proof"]; public_signals: string[]; named_signals?: Record<string, string>; answer?: string; receipt?: string };
+  result?: {
+    proof: ProofResult["proof"];
+    public_signals: string[];
+    named_signals?: Record<string, string>;
+    answer?: string;
+    receipt?: string;
+  };
   error?: Blame & { code: string; message: string };
   /** Why a pending task has no worker. */
   waiting?: { code: string; message: string };

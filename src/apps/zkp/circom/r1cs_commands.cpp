@@ -50,7 +50,7 @@ base::Append with_snarkjs_prefixes(const base::Append& out) {
   };
 }
 
-// A table for people leaves out the components with less than a hundredth of the constraints.
+// The table for people is a tree, without the components with less than a hundredth of the constraints.
 base::Status show_components(const R1csArguments& arguments, const R1csFile& r1cs,
                              std::span<const circom::Symbol> symbols) {
   ZKP_TRY_FILE(const auto sizes, arguments.r1cs, count_by_component(r1cs, symbols));
@@ -60,9 +60,11 @@ base::Status show_components(const R1csArguments& arguments, const R1csFile& r1c
   for (const auto& [name, constraints, linear] : sizes) {
     list.push_back({{"name", name}, {"constraints", constraints}, {"linear", linear}});
     const auto count = static_cast<double>(constraints);
+    const auto depth = static_cast<std::size_t>(std::ranges::count(name, '.'));
     if (100 * count >= all)
       table.add({cli::count_text(count), fmt::format("{:.0f} %", 100 * count / all),
-                 cli::count_text(static_cast<double>(linear)), name});
+                 cli::count_text(static_cast<double>(linear)),
+                 std::string(depth, '.') + name.substr(name.rfind('.') + 1)});
   }
   cli::report("components", list);
   if (!cli::has_report()) fmt::print("\n{}\n", table.text(cli::kAnyWidth));

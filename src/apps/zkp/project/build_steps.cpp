@@ -90,9 +90,10 @@ base::Result<std::string> check_built_circuit(const project::ProjectCircuit& cir
   if (errors > 0) {
     return base::Error{
         base::ErrorCode::failed_precondition,
-        fmt::format("{} has a fault, so it gets no key. Repair it, or accept a harmless "
-                    "finding in the file that `accepted` names. {} writes the evidence",
-                    circuit.name, command)};
+        fmt::format("{0} has a fault, so it gets no key. Repair it, or accept a harmless "
+                    "finding in the file that `accepted` names. `zkp r1cs check {0} --output "
+                    "FOLDER` writes the evidence",
+                    circuit.name)};
   }
   if (report->has_timed_out)
     return fmt::format("a build has no time for the whole check. Run {}", command);

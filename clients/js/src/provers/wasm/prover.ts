@@ -101,15 +101,17 @@ export class WasmProver implements NativeProver {
       const { bytes, handle } = await this.uniformWitness(turn, given, program, log);
       return { ...transferableSource(bytes, "the witness"), program: handle };
     };
-    return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, makeWitness, program).catch((error: ZkpError) => {
-      // The caller has given no witness, so its program or its inputs are at fault.
-      const isProgramFault = error?.reason === "mismatch" || error?.reason === "unsupported_curve";
-      if (error?.subject !== "wtns") throw error;
-      Reflect.set(error, "subject", isProgramFault ? "wasm" : "inputs");
-      if (error.reason === "unsatisfied")
-        error.message += ". The key may be damaged or of another circuit, or the witness program checks no assertions";
-      throw error;
-    });
+    return this.proveWith(this.absolutePath(zkey), fileLabel("program", program), options, makeWitness, program).catch(
+      (error: ZkpError) => {
+        // The caller has given no witness, so its program or its inputs are at fault.
+        const isProgramFault = error?.reason === "mismatch" || error?.reason === "unsupported_curve";
+        if (error?.subject !== "wtns") throw error;
+        Reflect.set(error, "subject", isProgramFault ? "wasm" : "inputs");
+        if (error.reason === "unsatisfied")
+          error.message += ". The key may be damaged or of another circuit, or the witness program checks no assertions";
+        throw error;
+      },
+    );
   }
 
   prove(witness: Uint8Array, zkey: NativeFile, options: ProverOptions = {}): Promise<NativeProof> {

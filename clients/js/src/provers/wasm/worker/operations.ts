@@ -55,7 +55,9 @@ export class Operations {
     const arrival = instance.exports.zkp_wasm_begin_key();
     let bytes: Block | undefined;
     try {
-      bytes = await receive(instance, this.read, file, maxBytes, (beginning) => instance.call("zkp_wasm_continue_key", [arrival, beginning]));
+      bytes = await receive(instance, this.read, file, maxBytes, (beginning) =>
+        instance.call("zkp_wasm_continue_key", [arrival, beginning]),
+      );
       const [id] = instance.call("zkp_wasm_finish_key", [arrival, bytes], 1);
       this.keys.set(id, bytes);
       return { id, fileBytes: bytes.size, memoryBytes: this.keyMemoryBytes(id) };
