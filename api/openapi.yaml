@@ -768,7 +768,7 @@ paths:
                   type: string
                   description: >-
                     circom's .sym file, with the names of the inputs and the public signals. Only its first 256 MiB are
-                    read, because circom writes these at the beginning. Names from an earlier registration are not replaced
+                    read, because circom writes these at the beginning. The names of the inputs from an earlier registration are not replaced
                 input: {type: string, description: "Example inputs (circom's input.json) for the trial proof"}
                 reference:
                   type: array

@@ -166,7 +166,8 @@ ZKP_API void zkp_key_free(zkp_key* key);
 typedef struct zkp_program zkp_program;
 
 /* If the program's .r1cs lies beside it or beside its folder NAME_js, zkp_full_prove() refuses a key
- * that was made for other constraints, with the reason "mismatch". */
+ * that was made for other constraints, with the reason "mismatch". zkp_prove() does the same with the
+ * .r1cs beside a key of zkp_key_open(). */
 ZKP_API ZKP_CHECKED zkp_error* zkp_program_open(const char* path, const zkp_job* job,
                                                 zkp_program** program);
 ZKP_API ZKP_CHECKED zkp_error* zkp_program_from_memory(const void* wasm, size_t size,

@@ -1,7 +1,5 @@
 #include "bindings/host_boundary.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "base/os/process.h"
@@ -9,17 +7,6 @@
 #include "statement/canonical_signals.h"
 
 namespace zkp::bindings {
-namespace {
-
-bool is_switched_on(const char* variable) {
-  std::string value(base::environment_variable(variable));
-  std::ranges::transform(value, value.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return value == "true" || value == "1" || value == "yes" || value == "on";
-}
-
-}  // namespace
 
 base::Status require(const void* pointer, const char* name) {
   if (pointer != nullptr) return {};
@@ -38,14 +25,14 @@ base::Result<std::optional<prover::Timing>> timing_of_environment() {
 }
 
 bool environment_reduces_inputs() {
-  static const bool is_on = is_switched_on("ZKP_REDUCE_INPUTS");
+  static const bool is_on = base::is_switched_on("ZKP_REDUCE_INPUTS");
   return is_on;
 }
 
 base::Status check_key_for(prover::systems::KeyUse use, const prover::systems::Flaws& flaws) {
   const base::Status safe = prover::systems::check_safe_for(use, flaws);
   if (safe.ok()) return {};
-  static const bool is_allowed = is_switched_on("ZKP_ALLOW_INSECURE_SETUP");
+  static const bool is_allowed = base::is_switched_on("ZKP_ALLOW_INSECURE_SETUP");
   if (is_allowed) return {};
   return safe.error().with(base::Reason::unsafe_key, base::Subject::verification_key);
 }

@@ -26,6 +26,17 @@ base::Status make_folders(const fs::path& folder) {
   return error ? base::file_error(folder, "make the folder", error.value()) : base::Status();
 }
 
+// Unlike remove_all(), this needs only the calls that WebAssembly has too.
+void remove_tree(const fs::path& path) {
+  std::error_code error;
+  if (fs::is_directory(fs::symlink_status(path, error))) {
+    for (fs::directory_iterator entry(path, error), end; !error && entry != end;
+         entry.increment(error))
+      remove_tree(entry->path());
+  }
+  fs::remove(path, error);
+}
+
 }  // namespace
 
 base::Result<BuildFolder> BuildFolder::open(const fs::path& folder, const std::stop_token& stop,
@@ -40,7 +51,7 @@ base::Result<BuildFolder> BuildFolder::open(const fs::path& folder, const std::s
   }
   base::Descriptor lock =
       base::open_file(folder / kLockFile, base::Opening::update, base::kPublicFileMode);
-  if (lock.get() < 0) return base::file_error(folder / kLockFile, "open", errno);
+  if (lock.get() < 0) return base::file_error(folder, "build in the folder", errno);
   for (bool has_waited = false; !base::try_lock(lock); has_waited = true) {
     if (errno != EWOULDBLOCK) return base::file_error(folder / kLockFile, "lock", errno);
     if (stop.stop_requested()) return base::Error{base::ErrorCode::cancelled, "interrupted"};
@@ -61,8 +72,7 @@ BuildFolder::BuildFolder(fs::path folder, base::Descriptor lock)
 }
 
 BuildFolder::~BuildFolder() {
-  std::error_code ignored;
-  if (lock_.get() >= 0) fs::remove_all(folder_ / kScratch, ignored);
+  if (lock_.get() >= 0) remove_tree(folder_ / kScratch);
 }
 
 base::Result<std::string> BuildFolder::digest_of(const fs::path& file) {
@@ -123,7 +133,7 @@ base::Result<std::string> BuildFolder::run(const Step& step,
 
 base::Result<fs::path> BuildFolder::scratch_folder() {
   std::error_code ignored;
-  fs::remove_all(folder_ / kScratch, ignored);
+  remove_tree(folder_ / kScratch);
   base::SystemRandom random;
   const fs::path folder = folder_ / kScratch / base::random_id(random);
   ZKP_CHECK(make_folders(folder));

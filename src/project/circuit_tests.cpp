@@ -12,15 +12,17 @@ namespace {
 
 namespace fs = std::filesystem;
 
+bool has_table(const nlohmann::json& value) {
+  return value.is_object() || (value.is_array() && std::ranges::any_of(value, has_table));
+}
+
 // TOML reads the key tree.root as a table in a table, so tables are joined into names again.
-void add_signals(const nlohmann::json& table, const std::string& prefix,
+void add_signals(const nlohmann::json& values, const std::string& name,
                  std::vector<TestValues>& signals) {
-  for (const auto& [name, value] : table.items()) {
-    if (value.is_object()) {
-      add_signals(value, prefix + name + ".", signals);
-    } else {
-      signals.push_back({prefix + name, value.dump()});
-    }
+  if (!has_table(values)) return signals.push_back({name, values.dump()});
+  for (const auto& [key, value] : values.items()) {
+    const std::string part = values.is_array() ? "[" + key + "]" : name.empty() ? key : "." + key;
+    add_signals(value, name + part, signals);
   }
 }
 
@@ -57,7 +59,7 @@ bool has_signal(const nlohmann::json& inputs, const std::string& name) {
 }
 
 CircuitTest read_test(const TomlTable& table, nlohmann::json inputs, const fs::path& folder) {
-  table.refuse_keys_other_than({"name", "inputs", "change", "expect", "fails", "forge"});
+  table.refuse_keys_other_than({"name", "inputs", "change", "expect", "fails", "forge", "choose"});
   if (table.has("inputs")) inputs = inputs_at(table, folder);
   if (inputs.is_null()) table.fail("inputs", "the test needs them, here or at the top of the file");
   for (const auto& [name, json] : signals_at(table, "change")) {
@@ -75,11 +77,13 @@ CircuitTest read_test(const TomlTable& table, nlohmann::json inputs, const fs::p
                    .inputs = base::to_string(base::write_json(inputs).reveal()),
                    .expected = signals_at(table, "expect"),
                    .forged = signals_at(table, "forge"),
+                   .chosen = table.texts("choose"),
                    .fails = fails == true || fails.is_string(),
                    .fails_in = fails.is_string() ? table.text("fails") : ""};
   if (test.fails && !(test.expected.empty() && test.forged.empty()))
     table.fail("fails",
                "inputs that fail have no witness, so leave out this key, or expect and forge");
+  if (!test.chosen.empty() && test.forged.empty()) table.fail("choose", "this needs the key forge");
   return test;
 }
 
@@ -99,7 +103,7 @@ base::Result<std::vector<CircuitTest>> read_tests(const TomlDocument& document,
 }
 
 base::Result<std::vector<CircuitTest>> read_tests(const fs::path& path) {
-  if (std::error_code missing; !fs::exists(path, missing)) return std::vector<CircuitTest>();
+  if (path.empty()) return std::vector<CircuitTest>();
   ZKP_TRY(const auto document, TomlDocument::read(path));
   return read_tests(document, path.parent_path());
 }

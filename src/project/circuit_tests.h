@@ -15,6 +15,7 @@ struct CircuitTest {
   std::string name, place;
   std::string inputs;  // They are in JSON, and have the test's changes.
   std::vector<TestValues> expected = {}, forged = {};
+  std::vector<std::string> chosen = {};  // The inputs that a forger may change too.
   bool fails = false;
   std::string fails_in = {};  // The component or template, or an empty text for any.
 };
@@ -22,7 +23,7 @@ struct CircuitTest {
 // Reads the files with inputs too, whose paths begin at `folder`.
 base::Result<std::vector<CircuitTest>> read_tests(const TomlDocument& document,
                                                   const std::filesystem::path& folder);
-// Returns no tests if there is no such file.
+// Returns no tests for an empty path.
 base::Result<std::vector<CircuitTest>> read_tests(const std::filesystem::path& path);
 
 }  // namespace zkp::project

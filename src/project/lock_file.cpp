@@ -20,6 +20,12 @@ Digests read_digests(const TomlTable& table) {
   return digests;
 }
 
+std::string write_digests(const std::string& table, const Digests& digests) {
+  std::string text = "\n[" + table + "]\n";
+  for (const auto& [name, digest] : digests) text += as_toml(name) + " = " + as_toml(digest) + "\n";
+  return text;
+}
+
 void compare_digests(const Digests& locked, const Digests& now, std::string_view article,
                      std::vector<std::string>& lines) {
   for (const auto& [name, digest] : now) {
@@ -35,33 +41,33 @@ void compare_digests(const Digests& locked, const Digests& now, std::string_view
 
 }  // namespace
 
-base::Result<LockedCircuits> read_lock(const TomlDocument& document) {
+base::Result<LockFile> read_lock(const TomlDocument& document) {
   base::Status status;
   const TomlTable top(document, status);
   if (top.value("format") != kLockFormat)
     top.fail("format",
              fmt::format("want {}. A later version of zkp may have written the file", kLockFormat));
-  LockedCircuits circuits;
+  LockFile lock{.circuits = {}, .setups = read_digests(top.table("setups"))};
   const TomlTable tables = top.table("circuits");
   for (const std::string& name : tables.keys()) {
     const TomlTable table = tables.table(name);
-    circuits[name] = {.compiler = table.text("compiler"),
-                      .options = table.text("options"),
-                      .main_component = table.text("main"),
-                      .sources = read_digests(table.table("sources")),
-                      .results = read_digests(table.table("results")),
-                      .public_signals = table.texts("public_signals")};
+    lock.circuits[name] = {.compiler = table.text("compiler"),
+                           .options = table.text("options"),
+                           .main_component = table.text("main"),
+                           .sources = read_digests(table.table("sources")),
+                           .results = read_digests(table.table("results")),
+                           .public_signals = table.texts("public_signals")};
   }
   ZKP_CHECK(status);
-  return circuits;
+  return lock;
 }
 
-std::string write_lock(const LockedCircuits& circuits) {
+std::string write_lock(const LockFile& lock) {
   std::string text = fmt::format(
       "# `zkp build` writes this file. Commit it, and run `zkp build --locked` in CI.\nformat = "
       "{}\n",
       kLockFormat);
-  for (const auto& [name, circuit] : circuits) {
+  for (const auto& [name, circuit] : lock.circuits) {
     text += fmt::format("\n[circuits.{}]\ncompiler = {}\noptions = {}\n", name,
                         as_toml(circuit.compiler), as_toml(circuit.options));
     if (!circuit.main_component.empty()) text += "main = " + as_toml(circuit.main_component) + "\n";
@@ -70,12 +76,10 @@ std::string write_lock(const LockedCircuits& circuits) {
     text += "]\n";
     for (const auto& [part, digests] :
          {std::pair("sources", &circuit.sources), {"results", &circuit.results}}) {
-      text += fmt::format("\n[circuits.{}.{}]\n", name, part);
-      for (const auto& [file, digest] : *digests)
-        text += as_toml(file) + " = " + as_toml(digest) + "\n";
+      text += write_digests(fmt::format("circuits.{}.{}", name, part), *digests);
     }
   }
-  return text;
+  return lock.setups.empty() ? text : text + write_digests("setups", lock.setups);
 }
 
 std::vector<std::string> compare_recipes(const LockedCircuit& locked, const LockedCircuit& now) {

@@ -15,12 +15,19 @@ struct LockedCircuit {
   friend bool operator==(const LockedCircuit&, const LockedCircuit&) = default;
 };
 
-using LockedCircuits = std::map<std::string, LockedCircuit>;
+struct LockFile {
+  std::map<std::string, LockedCircuit> circuits;
+  // A key of Groth16 hides a part of its constraints. So this has the digest of the constraints of each
+  // setup that the project has seen, by a digest that all keys of that setup share. It only grows.
+  std::map<std::string, std::string> setups = {};
+
+  friend bool operator==(const LockFile&, const LockFile&) = default;
+};
 
 inline constexpr const char* kLockFileName = "zkp.lock";
 
-base::Result<LockedCircuits> read_lock(const TomlDocument& document);
-std::string write_lock(const LockedCircuits& circuits);
+base::Result<LockFile> read_lock(const TomlDocument& document);
+std::string write_lock(const LockFile& lock);
 
 // These return a line for each difference: in what a circuit is made from, and in what comes of it.
 std::vector<std::string> compare_recipes(const LockedCircuit& locked, const LockedCircuit& now);

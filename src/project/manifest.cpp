@@ -115,15 +115,24 @@ void read_circuit(const TomlTable& table, const Manifest& manifest, ProjectCircu
   circuit.main_component = read_main_component(table);
   read_compiler_settings(table, root, circuit);
   circuit.tests = path_at(table, "tests", root, "tests/" + circuit.name + ".toml");
+  if (std::error_code missing; !table.has("tests") && !fs::exists(circuit.tests, missing))
+    circuit.tests.clear();
   circuit.own_key = path_at(table, "key", root);
   circuit.accepted = path_at(table, "accepted", root);
   circuit.contract.name = table.text("contract", usual_contract_name(circuit.name));
   if (const auto named = circuit.contract.check(); !named.ok())
     table.fail("contract", named.error().message);
-  circuit.contract.implements = table.text("implements");
-  if (const auto fits = circuit.contract.check(); !fits.ok())
-    table.fail("implements", fits.error().message);
   circuit.built = BuiltFiles(manifest.output, circuit.name);
+  // Foundry and Hardhat look for an import from the project's folder, unless it begins with a dot.
+  std::string& parent = circuit.contract.implements = table.text("implements");
+  if (parent.starts_with('.'))
+    parent = (root / parent)
+                 .lexically_normal()
+                 .lexically_proximate(circuit.built.folder)
+                 .generic_string();
+  if (!circuit.contract.check().ok() || !(parent.empty() || parent.contains(':')))
+    table.fail("implements",
+               R"(want a file and a name, such as "contracts/IVerifier.sol:IVerifier")");
 }
 
 }  // namespace
@@ -138,6 +147,14 @@ BuiltFiles::BuiltFiles(const fs::path& output, const std::string& circuit)
       verification_key(folder / "verification_key.json"),
       contract(folder / "verifier.sol"),
       types(folder / "signals.ts") {}
+
+ProjectCircuit ProjectCircuit::without_optimization() const {
+  ProjectCircuit whole = *this;
+  whole.name += " without optimization";
+  whole.options[0] = "--O0";
+  whole.built = BuiltFiles(built.folder, "unoptimized");
+  return whole;
+}
 
 base::Result<std::optional<Manifest>> Manifest::find() {
   for (const fs::path& root : folders_from(".")) {

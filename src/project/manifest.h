@@ -28,14 +28,15 @@ struct ProjectCircuit {
   [[nodiscard]] const std::filesystem::path& main_file() const {
     return main_component.empty() ? source : built.main;
   }
+  // Returns the same circuit with all its signals, whose files are in a folder of their own.
+  [[nodiscard]] ProjectCircuit without_optimization() const;
 
   std::string name;
   std::filesystem::path source;
   std::string main_component;  // The statement that declares it, unless the source has that.
-  std::vector<std::filesystem::path> libraries;  // The folders for includes, in their order.
-  std::vector<std::string> options;              // The options of circom that change its results.
-  std::filesystem::path tests;                   // The file need not exist.
-  std::filesystem::path own_key, accepted;       // These are empty unless the project names them.
+  std::vector<std::filesystem::path> libraries;    // The folders for includes, in their order.
+  std::vector<std::string> options;                // The options of circom that change its results.
+  std::filesystem::path tests, own_key, accepted;  // These are empty if the circuit has none.
   prover::tools::solidity::ContractOptions contract;
   BuiltFiles built;
 };

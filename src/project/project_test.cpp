@@ -32,7 +32,6 @@ TEST(Manifest, ACircuitNeedsOnlyItsName) {
   const Manifest manifest = manifest_of("[circuits.merkle_tree]").value();
   const ProjectCircuit& circuit = manifest.circuits.at(0);
   EXPECT_EQ(circuit.main_file(), "root/circuits/merkle_tree.circom");
-  EXPECT_EQ(circuit.tests, "root/tests/merkle_tree.toml");
   EXPECT_EQ(circuit.key(), "root/zkp-build/merkle_tree/development.zkey");
   EXPECT_EQ(circuit.contract.name, "MerkleTreeVerifier");
   EXPECT_THAT(circuit.options, ElementsAre("--O1", "--prime", "bn128"));
@@ -46,12 +45,14 @@ TEST(Manifest, TheSettingsOfACircuitComeBeforeThoseOfTheFile) {
     template = "Pool"
     parameters = [20, [-1, "0xff"]]
     public = ["root", "fee"]
+    implements = "./src/I.sol:I"
     [circuits.b]
     optimization = 0)")
                                 .value();
   const ProjectCircuit &a = manifest.circuits.at(0), &b = manifest.circuits.at(1);
   EXPECT_EQ(a.main_component, "component main {public [root, fee]} = Pool(20, [-1, 0xff]);");
   EXPECT_THAT(std::span(a.libraries).first(2), ElementsAre("root/own", "root/all"));
+  EXPECT_EQ(a.contract.implements, "../../src/I.sol:I");
   EXPECT_EQ(a.options[0] + b.options[0], "--O2--O0");
 }
 
@@ -83,12 +84,12 @@ TEST(CircuitTests, AChangeReplacesOneValueOfTheSharedInputs) {
   const auto tests = tests_of(R"(inputs = { a = [1, 2], point = { x = "3" } }
     [[test]]
     change = { "a[1]" = 5, point.x = -1 }
-    expect = { tree.root = "7" }
+    expect = { tree.path = [{ x = "7" }] }
     [[test]]
     fails = "Num2Bits")")
                          .value();
   EXPECT_EQ(tests.at(0).inputs, R"({"a":[1,5],"point":{"x":-1}})");
-  EXPECT_EQ(tests.at(0).expected.at(0).name, "tree.root");
+  EXPECT_EQ(tests.at(0).expected.at(0).name, "tree.path[0].x");
   EXPECT_EQ(tests.at(1).inputs, R"({"a":[1,2],"point":{"x":"3"}})");
   EXPECT_EQ(tests.at(1).place + " " + tests.at(1).fails_in, "a.toml:5 Num2Bits");
 }
@@ -117,15 +118,12 @@ TEST(Includes, AreThoseThatCircomReads) {
 }
 
 TEST(LockFile, ReadsAsWritten) {
-  const LockedCircuits circuits = {{"a-b",
-                                    {"2.2.3",
-                                     "--O1",
-                                     "",
-                                     {{"my \"ключ\"\\.circom", "sha256:1"}},
-                                     {{"r1cs", "sha256:2"}},
-                                     {"x[0]"}}},
-                                   {"c", {"2.1.9", "--O2", "component main = C();", {}}}};
-  EXPECT_EQ(read_lock(TomlDocument::parse(write_lock(circuits), "").value()).value(), circuits);
+  LockFile lock{.circuits = {}, .setups = {{"sha256:3", "sha256:4"}}};
+  lock.circuits["a-b"] = {
+      "2.2.3", "--O1", "", {{"my \"ключ\"\\.circom", "sha256:1"}}, {{"r1cs", "sha256:2"}},
+      {"x[0]"}};
+  lock.circuits["c"] = {"2.1.9", "--O2", "component main = C();", {}};
+  EXPECT_EQ(read_lock(TomlDocument::parse(write_lock(lock), "").value()).value(), lock);
   EXPECT_THAT(problem_of(read_lock(TomlDocument::parse("format = 2", "").value())),
               HasSubstr("later version"));
 }

@@ -60,6 +60,20 @@ class HeadReader {
   std::size_t line_ = 1;
 };
 
+base::Error missing_include(const std::string& place, const std::string& name,
+                            const ProjectCircuit& circuit) {
+  base::Error error{
+      base::ErrorCode::not_found,
+      fmt::format("{}: there is no file {} beside it, in a folder of `include`, or in node_modules",
+                  place, name),
+      base::Reason::missing_file};
+  for (const fs::path& folder : circuit.libraries) {
+    if (std::error_code missing; !fs::is_directory(folder, missing))
+      error.details.push_back({"", "There is no folder " + folder.string()});
+  }
+  return error;
+}
+
 }  // namespace
 
 std::vector<Include> includes_in(std::string_view source) {
@@ -98,11 +112,7 @@ base::Result<CircuitSources> CircuitSources::find(const ProjectCircuit& circuit,
                folder = including.parent_path();
       for (std::size_t i = 0; !fs::is_regular_file(found, error); ++i) {
         if (i == libraries.size()) {
-          return base::Error{base::ErrorCode::not_found,
-                             fmt::format("{}:{}: there is no file {} beside it, in a folder of "
-                                         "`include`, or in node_modules",
-                                         including.string(), line, name),
-                             base::Reason::missing_file};
+          return missing_include(fmt::format("{}:{}", including.string(), line), name, circuit);
         }
         found = as_opened(libraries[i] / name), folder = circuit.libraries[i];
         is_used[i] = is_used[i] || fs::is_regular_file(found, error);

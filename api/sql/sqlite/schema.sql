@@ -32,8 +32,8 @@ CREATE TABLE circuits (id TEXT PRIMARY KEY NOT NULL, project TEXT NOT NULL, circ
   memory_bytes INTEGER NOT NULL DEFAULT 0, failure TEXT NOT NULL DEFAULT '', created_at INTEGER NOT NULL, version INTEGER,
   program_digest TEXT NOT NULL DEFAULT '', inputs_json TEXT NOT NULL DEFAULT '[]', proven INTEGER NOT NULL DEFAULT 0,
   proof_system TEXT NOT NULL DEFAULT 'groth16', deleted_at INTEGER, file_bytes INTEGER NOT NULL DEFAULT 0,
-  wire_count INTEGER NOT NULL DEFAULT 0, references_digest TEXT NOT NULL DEFAULT '',
-  timing TEXT NOT NULL DEFAULT 'uniform', public_names_json TEXT NOT NULL DEFAULT '[]') STRICT;
+  wire_count INTEGER NOT NULL DEFAULT 0, references_digest TEXT NOT NULL DEFAULT '', timing TEXT NOT NULL DEFAULT 'uniform',
+  public_names_json TEXT NOT NULL DEFAULT '[]') STRICT;
 CREATE INDEX circuits_by_files ON circuits (project, circuit_type, key_digest, program_digest);
 CREATE INDEX circuits_by_key ON circuits (key_digest) WHERE ready = 1;
 CREATE INDEX circuits_by_type ON circuits (project, circuit_type, id);

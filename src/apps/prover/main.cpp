@@ -39,6 +39,8 @@ base::Status prove(const ProverPaths& arguments) {
   for (const prover::systems::Flaw& flaw : prover::systems::public_flaws(flaws)) {
     fmt::print(stderr, "Warning: {}: {}\n", arguments.zkey, flaw.text);
   }
+  if (const base::Status fits = one_shot.refuse_if_stale(zkey.bytes(), job); !fits.ok())
+    return files::about_file(arguments.zkey, fits.error());
   job.ranges = one_shot.find_ranges(*key, job);
   ZKP_TRY_FILE(const auto proof, arguments.witness,
                bindings::compact_proof(*key, wtns.bytes(), job));

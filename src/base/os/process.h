@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <string>
 
@@ -29,5 +30,14 @@ void prepare_standard_streams();
 bool is_terminal(int descriptor);
 // Returns the columns of the terminal, or 0 if the stream is no terminal or does not say.
 std::size_t terminal_columns(int descriptor);
+
+// Returns whether the variable is true, 1, yes or on, in any case.
+inline bool is_switched_on(const char* variable) {
+  std::string value(environment_variable(variable));
+  std::ranges::transform(value, value.begin(), [](char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  });
+  return value == "true" || value == "1" || value == "yes" || value == "on";
+}
 
 }  // namespace zkp::base

@@ -83,6 +83,12 @@ base::Subject subject_of_handle(Kind kind) {
   return kind == Kind::json ? base::Subject::verification_key : subject_of(kind);
 }
 
+R1csBeside r1cs_beside(const char* path) {
+  const auto r1cs = prover::engine::find_r1cs_of(path);
+  return r1cs ? R1csBeside{std::filesystem::absolute(*r1cs), base::stamp_of({*r1cs})}
+              : R1csBeside();
+}
+
 template <class Handle>
 Loaded<Handle> open_path(const char* path, Kind kind, Load<Handle> load, const zkp_job* job) {
   ZKP_CHECK(require(path, "path"));
@@ -126,6 +132,7 @@ zkp_error* zkp_key_open(const char* path, const zkp_job* job, zkp_key** key) {
     ZKP_TRY(HeldKey held, HeldKey::open(path, options));
     auto handle = key_handle_of(std::move(held), job);
     warn_if_cache_is_unused(*handle, job, options);
+    handle->r1cs = r1cs_beside(path);
     *key = handle.release();
     return {};
   };
@@ -165,10 +172,7 @@ void zkp_key_free(zkp_key* key) { delete key; }
 zkp_error* zkp_program_open(const char* path, const zkp_job* job, zkp_program** program) {
   const auto work = [&]() -> zkp::base::Status {
     ZKP_TRY(auto loaded, open_path(path, Kind::wasm, load_program, job));
-    if (const auto r1cs = zkp::prover::engine::find_r1cs_of(path)) {
-      loaded->r1cs = std::filesystem::absolute(*r1cs);
-      loaded->r1cs_stamp = zkp::base::stamp_of({*r1cs});
-    }
+    loaded->r1cs = r1cs_beside(path);
     *program = loaded.release();
     return {};
   };

@@ -43,12 +43,23 @@ struct zkp_job {
   std::stop_source stop = {};
 };
 
+namespace zkp::bindings {
+
+// The .r1cs that lay beside the file of a key or a program when that was read, if there was one.
+struct R1csBeside {
+  std::filesystem::path path;
+  std::string stamp;
+};
+
+}  // namespace zkp::bindings
+
 struct zkp_key {
   zkp::bindings::HeldKey held;
   zkp::bindings::NamedTiming timing;
   // This is NewCache::needed_mib of the last preparation.
   std::atomic<std::uint32_t> needed_mib = 0;
-  // A hash of zkp_program::r1cs_stamp, for the last constraints that the key was found to fit.
+  zkp::bindings::R1csBeside r1cs = {};
+  // A hash of the stamp of the last constraints that the key was found to fit.
   mutable std::atomic<std::size_t> fitting_r1cs = 0;
 };
 
@@ -58,9 +69,7 @@ struct zkp_program {
   zkp::bindings::NamedTiming timing;
   // This is set once a caller has learnt that the program's time can depend on its inputs.
   mutable std::atomic<bool> has_warned = false;
-  // The .r1cs that lay beside the program's file when that was read, if there was one.
-  std::filesystem::path r1cs;
-  std::string r1cs_stamp;
+  zkp::bindings::R1csBeside r1cs = {};
 };
 
 struct zkp_verifier {

@@ -29,16 +29,15 @@ void offer_cache(const zkp_key& key, const engine::WitnessProgram& program) {
   if (const auto in_use = key.held.cache->in_use()) (*in_use)->cache.use_for(program);
 }
 
-// An .r1cs that has changed since the program was read belongs to a later program.
+// An .r1cs that has changed since its neighbour was read belongs to a later version.
 base::Status compare_with_r1cs([[maybe_unused]] const zkp_key& key,
-                               [[maybe_unused]] const zkp_program& program,
+                               [[maybe_unused]] const R1csBeside& r1cs,
                                [[maybe_unused]] const prover::Job& job) {
 #if !defined(__wasm__)  // It has no files.
-  const std::size_t hash = std::hash<std::string>()(program.r1cs_stamp);
-  if (program.r1cs.empty() || key.fitting_r1cs == hash ||
-      base::stamp_of({program.r1cs}) != program.r1cs_stamp)
+  const std::size_t hash = std::hash<std::string>()(r1cs.stamp);
+  if (r1cs.path.empty() || key.fitting_r1cs == hash || base::stamp_of({r1cs.path}) != r1cs.stamp)
     return {};
-  ZKP_CHECK(engine::refuse_stale_key(key.held.key->file(), program.r1cs, job));
+  ZKP_CHECK(engine::refuse_stale_key(key.held.key->file(), r1cs.path, job));
   key.fitting_r1cs = hash;
 #endif
   return {};
@@ -82,6 +81,8 @@ zkp_error* zkp_prove(const zkp_key* key, const void* wtns, size_t wtns_size, con
     ZKP_TRY(const auto witness, engine::read_witness(*key->held.key, file.bytes()));
     const auto step =
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::JsonProof> {
+      if (witness.size() == key->held.key->wire_count())
+        ZKP_CHECK(compare_with_r1cs(*key, key->r1cs, context));
       return engine::prove(*key->held.key, witness, with_timing_of(key, nullptr, job, context));
     };
     ZKP_TRY(const auto proof, run_job(job, step));
@@ -100,7 +101,7 @@ zkp_error* zkp_full_prove(const zkp_key* key, const zkp_program* program, const 
     const auto step =
         [&](const zkp::prover::Job& context) -> zkp::base::Result<zkp::statement::JsonProof> {
       ZKP_CHECK(engine::check_one_circuit(*key->held.key, *program->program));
-      ZKP_CHECK(compare_with_r1cs(*key, *program, context));
+      ZKP_CHECK(compare_with_r1cs(*key, program->r1cs, context));
       offer_cache(*key, *program->program);
       const auto timed = with_timing_of(key, program, job, context);
       auto proof = engine::full_prove(*key->held.key, *program->program, inputs, timed);

@@ -39,8 +39,9 @@ bool lists_no_contribution(base::ByteView file) {
   const auto zkey = circom::Container::parse(file, circom::kZkeyFile);
   if (!zkey.ok()) return false;
   const auto protocol = circom::zkey_protocol(*zkey);
+  const bool is_compact = zkey->section(16).ok() && !zkey->section(4).ok();  // Its .zkey has them.
   return (protocol.ok() && *protocol != circom::kGroth16Key) ||
-         zkey->section(10, kHashBytes + kCountBytes).ok();
+         zkey->section(10, kHashBytes + kCountBytes).ok() || is_compact;
 }
 
 // A response of `powersoftau challenge contribute` has no header. For 2^k powers, it has a hash of

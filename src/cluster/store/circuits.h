@@ -186,7 +186,7 @@ class CircuitStore {
   // Replaces the input signals of a registered circuit, unless their stored names come from a
   // registration (has_final_names()). Fails with not_found if the circuit does not exist.
   virtual base::Status set_inputs(const CircuitId& id, const statement::InputSignals& inputs) = 0;
-  // Stores the names, unless the version has some. Fails like set_inputs().
+  // Replaces the names. Fails like set_inputs().
   virtual base::Status set_public_names(const CircuitId& id,
                                         const statement::PublicNames& names) = 0;
   // Deletes all of the versions or none. Their numbers are never used again, and only

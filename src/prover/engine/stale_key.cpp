@@ -7,14 +7,22 @@
 
 namespace zkp::prover::engine {
 
-std::optional<std::filesystem::path> find_r1cs_of(const std::filesystem::path& program) {
+std::optional<std::filesystem::path> find_r1cs_of(const std::filesystem::path& file) {
   namespace fs = std::filesystem;
-  fs::path beside = program;
-  if (beside.stem().extension() == ".wasm") beside.replace_extension();  // As in NAME.wasm.gz.
-  beside.replace_extension(".r1cs");
+  fs::path beside = file;
+  const fs::path inner = beside.stem().extension();
+  if (inner == ".wasm" || inner == ".zkey") beside.replace_extension();  // As in NAME.wasm.gz.
+  const bool is_key = beside.extension() == ".zkey";
   std::error_code missing;
-  if (fs::is_regular_file(beside, missing)) return beside;
-  const fs::path folder = fs::absolute(program, missing).lexically_normal().parent_path();
+  if (fs::is_regular_file(beside.replace_extension(".r1cs"), missing)) return beside;
+  const std::string name = beside.stem().string(), last = name.substr(name.rfind('_') + 1);
+  if (is_key && last != name &&
+      (last == "final" ||
+       (last.size() == 4 && last.find_first_not_of("0123456789") == std::string::npos))) {
+    beside.replace_filename(name.substr(0, name.rfind('_')) + ".r1cs");
+    if (fs::is_regular_file(beside, missing)) return beside;
+  }
+  const fs::path folder = fs::absolute(file, missing).lexically_normal().parent_path();
   const fs::path above = (beside.parent_path() / ".." / beside.filename()).lexically_normal();
   if (folder.filename().string().ends_with("_js") && fs::is_regular_file(above, missing))
     return above;

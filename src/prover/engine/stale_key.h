@@ -9,9 +9,9 @@
 // tests pass while the vulnerable key ships. These functions notice that.
 namespace zkp::prover::engine {
 
-// Returns the path of the .r1cs that circom has written with this witness program, if it exists. It
-// has the program's name, and is beside the program or beside the folder NAME_js that contains it.
-std::optional<std::filesystem::path> find_r1cs_of(const std::filesystem::path& program);
+// Returns the path of the .r1cs of a witness program or a key, if it exists. That of NAME.wasm is
+// NAME.r1cs beside it or beside its folder NAME_js. It is also that of NAME.zkey, NAME_final.zkey and NAME_0001.zkey.
+std::optional<std::filesystem::path> find_r1cs_of(const std::filesystem::path& file);
 
 // Fails with conflict and the reason `mismatch` if the key was made for other constraints, and with
 // cancelled. A file that cannot be read shows nothing. Errors call the constraints `name`.

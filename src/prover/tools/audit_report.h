@@ -29,6 +29,7 @@ struct AuditedFile {
 struct AuditedFiles {
   std::vector<AuditedFile> zkeys, verification_keys, contracts, bytecodes;
   std::optional<AuditedFile> r1cs, ptau, sym, wasm;
+  std::map<std::string, AuditedFile> imports;  // What a contract imports, by the name of its file.
 };
 
 struct AuditOptions {

@@ -33,6 +33,12 @@ struct WireValue {
   math::Uint256 value;
 };
 
+// What a dishonest prover wants of a witness. All inputs that this does not name stay as they are.
+struct Forgery {
+  std::vector<WireValue> changes;
+  std::vector<std::uint32_t> free_inputs;
+};
+
 // The constraints of an .r1cs in memory.
 class Constraints {
  public:
@@ -42,10 +48,9 @@ class Constraints {
   // invalid_argument if the witness has the wrong size, or does not begin with 1.
   virtual base::Result<std::optional<std::size_t>> find_unsatisfied(
       const circom::Witness& witness) const = 0;
-  // Looks for a satisfying witness in which these wires have these values, and all other inputs those
-  // of `honest`. Finding none proves nothing. REQUIRES: `honest` satisfies the constraints.
+  // Looks for such a witness. Finding none proves nothing. REQUIRES: `honest` satisfies the constraints.
   [[nodiscard]] virtual std::optional<circom::Witness> forge(const circom::Witness& honest,
-                                                             std::span<const WireValue> changes,
+                                                             const Forgery& forgery,
                                                              const std::stop_token& stop) const = 0;
   // Returns the error for a witness that breaks this constraint.
   [[nodiscard]] virtual base::Error unsatisfied(std::size_t constraint) const = 0;

@@ -1,6 +1,6 @@
 // What leaves a project: the contract, types, files for a page, a ceremony, and versions on a network.
 import { strict as assert } from "node:assert";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync, renameSync } from "node:fs";
 import { stripTypeScriptTypes } from "node:module";
 import * as client from "../../../clients/js/dist/node.js";
 import { sha256 } from "../../harness/files.mjs";
@@ -13,7 +13,8 @@ import { Project, withEachProver } from "./folder.mjs";
 
 const SOURCE = `pragma circom 2.0.0;
 template Pay() { signal input withdrawn, fee, secret; signal output noteHash[2] <== [secret * withdrawn, secret * fee]; }`;
-const MANIFEST = '[circuits.pay]\ntemplate = "Pay"\npublic = ["withdrawn", "fee"]\nimplements = "IVerifier"\nkey = "pay.zkey"\n';
+const MANIFEST =
+  '[circuits.pay]\ntemplate = "Pay"\npublic = ["withdrawn", "fee"]\nimplements = "IVerifier.sol:IVerifier"\nkey = "pay.zkey"\n';
 const INTERFACE = `// SPDX-License-Identifier: MIT
 pragma solidity ^0.8.0;
 interface IVerifier {
@@ -46,15 +47,24 @@ async function checkContract(project) {
   project.write({ "none.hex": "0x\n", "moved.sol": source.replace("FEE = 3", "FEE = 2") });
   assert.ok(kindsOf(project.report("audit", "pay.zkey", "none.hex")).includes("no_code"));
   assert.ok(kindsOf(project.report("audit", "pay", "moved.sol")).includes("mismatch"));
+  const kindsWith = (parent) => {
+    if (parent) project.write({ "IVerifier.sol": parent });
+    return kindsOf(project.report("audit", "--strict", "--trust-ptau", "pay", powersOfTau(6))).filter(
+      (kind) => kind !== "single_contributor",
+    );
+  };
+  assert.deepEqual(kindsWith(), ["incomplete"]);
+  assert.deepEqual(kindsWith(INTERFACE.replace("interface", "abstract contract")), ["unknown_code"]);
+  assert.deepEqual(kindsWith(INTERFACE), []);
 }
 
 async function checkWebFiles(project) {
-  project.ok("export", "--for", "web", "pay", "--output", "site");
+  project.ok("export", "--for", "web", "other.zkey", "--output", "site");
+  renameSync(project.path("site/other.web.zkey"), project.path("site/pay.web.zkey"));
+  project.ok("export", "--for", "web", "pay", "--output", "site", "--base-url", project.path("site"));
+  assert.deepEqual(readdirSync(project.path("site")), ["other.web.json", "pay.web.json", "pay.web.wasm", "pay.web.zkey"]);
   const files = project.json("site/pay.web.json");
-  for (const pinned of Object.values(files)) {
-    pinned.url = project.path(`site/${pinned.url}`);
-    assert.equal(sha256(readFileSync(pinned.url)), pinned.sha256);
-  }
+  for (const pinned of Object.values(files)) assert.equal(sha256(readFileSync(pinned.url)), pinned.sha256);
   const key = project.path("zkp-build/pay/verification_key.json");
   await withEachProver(async ({ groth16 }) => {
     await assertSnarkjsAccepts(await groth16.fullProve(inputs, files.wasm, files.zkey), key);
@@ -75,6 +85,7 @@ async function checkVersions(project, url) {
   assert.deepEqual(task.result.named_signals, NAMED);
   assert.deepEqual((await new client.Client({ url }).prove("pay", inputs)).namedSignals, NAMED);
 
+  project.ok("build");
   project.replace("circuits/pay.circom", "withdrawn, fee", "fee, withdrawn");
   project.ok("groth16", "setup", "pay", powersOfTau(6), "first.zkey");
   project.ok("zkey", "contribute", "first.zkey", "pay.zkey", "-e=text");

@@ -1,6 +1,6 @@
 // A repair adds a constraint and no wire, so the old key would go on making valid proofs.
 import { strict as assert } from "node:assert";
-import { readFileSync, rmSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import * as snarkjs from "snarkjs";
 import { compileTextInto } from "../../harness/programs.mjs";
 import { powersOfTau } from "../shapes.mjs";
@@ -11,6 +11,7 @@ const source = (rule) => `pragma circom 2.0.0;
 template Pay() { signal input amount, fee, flag; signal output rest <== amount - fee; signal output paid <== amount * flag; ${rule} }
 component main = Pay();`;
 const REPAIR = "flag * (flag - 1) === 0;";
+const OTHER_FEE = source("").replace("amount - fee", "amount - 2 * fee");
 const inputs = { amount: 10, fee: 0, flag: 1 };
 
 async function checkPlainFiles() {
@@ -38,8 +39,14 @@ async function checkPlainFiles() {
   compile(source(REPAIR));
   await assertRefused(keys);
   folder.refuses(/the key is stale/, "export", "--for", "web", "groth16_0.zkey", wasm);
-  // A key of Groth16 from a ceremony does not show its linear constraints, but the proof is then invalid.
-  compile(source("").replace("amount - fee", "amount - 2 * fee"));
+  folder.ok("wtns", "calculate", wasm, "input.json", "pay.wtns");
+  folder.write({ "pay_final.zkey": readFileSync(folder.path("groth16_0.zkey")) });
+  folder.refuses(/the key is stale/, "groth16", "prove", "pay_final.zkey", "pay.wtns");
+  await withEachProver(({ groth16 }) =>
+    assert.rejects(groth16.prove(folder.path("pay_final.zkey"), folder.path("pay.wtns")), /the key is stale/),
+  );
+  // A key of Groth16 from a ceremony does not show its linear constraints.
+  compile(OTHER_FEE);
   await assertRefused(keys.filter(([, zkey]) => !zkey.startsWith("groth16")));
   rmSync(r1cs);
   for (const [system, zkey] of keys) folder.ok(system, "fullprove", "input.json", wasm, zkey);
@@ -57,17 +64,51 @@ async function checkNamedKey() {
 
   project.write({ "zkp.toml": '[circuits.pay]\nkey = "final.zkey"\n' });
   project.ok("prove", "pay", "input.json");
+  project.ok("build");
   assert.deepEqual(project.json("zkp-build/pay/verification_key.json"), await snarkjs.zKey.exportVerificationKey(key));
-  for (const changed of [source(REPAIR), source("").replace("amount - fee", "amount - 2 * fee")]) {
+  for (const changed of [source(REPAIR), OTHER_FEE]) {
     project.write({ "circuits/pay.circom": changed });
     for (const words of [["build"], ["build"], ["prove", "pay", "input.json"]]) project.refuses(/final\.zkey is stale/, ...words);
   }
   project.write({ "circuits/pay.circom": source("") });
   project.ok("build", "--locked");
   assert.deepEqual(readFileSync(project.path("final.zkey")), key);
+
+  project.write({ "zkp.toml": '[circuits.pay]\nkey = "first.zkey"\n' });
+  project.refuses(/first\.zkey: .*So it gets no contract/, "build");
+  assert.ok(!existsSync(project.path("zkp-build/pay/verifier.sol")));
+}
+
+// The edit changes only what the key does not show.
+function checkEditBeforeNaming() {
+  const project = new Project("late key", { "zkp.toml": "[circuits.pay]\n", "circuits/pay.circom": source("") });
+  const name = (key, table = "pay") =>
+    project.write({ "zkp.toml": `[circuits.${table}]\nsource = "circuits/pay.circom"\nkey = "${key}"\n` });
+  project.ok("ceremony", "init", "ceremony", "pay", "--ptau", powersOfTau(6), "--trust-ptau");
+  project.ok("zkey", "contribute", "ceremony/public/pay_0000.zkey", "ceremony/public/pay_final.zkey", "-e=text");
+  project.ok("export", "--for", "web", "ceremony/public/pay_final.zkey");
+  project.write({ "circuits/pay.circom": OTHER_FEE });
+  project.ok("build");
+  for (const table of ["pay", "renamed"]) {
+    name("pay_final.web.zkey", table);
+    project.refuses(/is stale/, "build");
+  }
+
+  rmSync(project.path("zkp.lock"));
+  name("ceremony/public/pay_final.zkey");
+  project.refuses(/is stale/, "build");
+
+  rmSync(project.path("zkp.lock"));
+  name("pay_final.web.zkey");
+  assert.match(project.ok("build"), /has not seen its setup\. Confirm it once with `zkp zkey verify pay/);
+  project.write({ "circuits/pay.circom": source("") });
+  project.refuses(/is stale/, "build");
+  project.ok("zkey", "verify", "pay", powersOfTau(6), "ceremony/public/pay_final.zkey");
+  project.ok("build");
 }
 
 export async function checkStaleKeys() {
   await check("without a project, the command and the library refuse a key for other constraints", checkPlainFiles);
   await check("a build never replaces a ceremony's key, and says when it is stale", checkNamedKey);
+  await check("a project knows the constraints of a ceremony, whenever its key is named", checkEditBeforeNaming);
 }

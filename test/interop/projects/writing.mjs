@@ -1,6 +1,6 @@
 // The work on a circuit: a new project, its tests, and signals by their names.
 import { strict as assert } from "node:assert";
-import { existsSync } from "node:fs";
+import { existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import * as snarkjs from "snarkjs";
 import { top } from "../../harness/files.mjs";
@@ -10,6 +10,9 @@ import { hasWasm, Project } from "./folder.mjs";
 async function assertStarts(project) {
   project.ok("init");
   assert.match(project.ok("test"), /4 of 4 tests passed/);
+  assert.ok(!existsSync(project.path("zkp.lock")), "only `zkp build` may write it");
+  project.ok("build");
+  assert.ok(!existsSync(project.path("zkp-build/.scratch")));
   assert.match(project.ok("prove", "factors", "inputs/factors.json"), /^product = 33$/m);
   assert.deepEqual(await project.verified("factors"), ["33"]);
 }
@@ -41,6 +44,39 @@ forge = { produkt = 1 }
 name = "honest"
 forge = { product = 33 }
 `;
+
+// One of four bits lacks its check, and so does the swap in the first step of a Merkle path.
+const FORGEABLE = `pragma circom 2.1.0;
+include "circomlib/circuits/poseidon.circom";
+template All() {
+  signal input n, a, claimed, root, leaf, sibling;
+  signal bits[4] <-- [n & 1, n >> 1 & 1, n >> 2 & 1, n >> 3];
+  for (var i = 0; i < 4; i++) { if (i != 2) { bits[i] * (bits[i] - 1) === 0; } }
+  n === bits[0] + 2 * bits[1] + 4 * bits[2] + 8 * bits[3];
+  signal output low <== bits[0];
+  signal output product <== a * n;
+  claimed === product;
+  signal swap <-- 0;
+  signal hash <== Poseidon(2)([leaf + swap, sibling - swap]);
+  root === hash;
+}
+component main {public [root]} = All();`;
+const FORGERIES = `[inputs]
+n = 6
+a = 2
+claimed = 12
+leaf = 1
+sibling = 2
+root = "7853200120776062878684798364095072458815029376092732009249414926327459813530"
+${Object.entries({
+  bit: "forge = { low = 1 }",
+  leaf: 'forge = { leaf = 5 }\nchoose = ["sibling"]',
+  "leaf alone": "forge = { leaf = 5 }",
+  "removed input": "forge = { a = 5 }",
+  "removed signal": "expect = { claimed = 12, bits = [0, 1, 1, 0] }",
+})
+  .map(([name, keys]) => `[[test]]\nname = "${name}"\n${keys}`)
+  .join("\n")}`;
 
 export async function checkWriting() {
   const project = new Project("it's $(touch shell) `id` -новый");
@@ -110,15 +146,31 @@ export async function checkWriting() {
     })) {
       assert.match(failures[name], problem);
     }
-    project.refuses(/no test to run/, "test", "--match", "nothing");
+    project.refuses(/no test has the text/, "test", "--match", "nothing");
+    rmSync(project.path("tests/factors.toml"));
+    project.refuses(/tests.factors\.toml: cannot open/, "test");
     project.write({ "tests/factors.toml": tests });
+  });
+
+  await check("a forger solves for a signal without its constraint, and keeps an input that circom has removed", () => {
+    const other = new Project("forgeries", {
+      "zkp.toml": "[circuits.all]\n",
+      "circuits/all.circom": FORGEABLE,
+      "tests/all.toml": FORGERIES,
+    });
+    const report = other.report("test");
+    assert.equal(report.tests?.length, 5, JSON.stringify(report));
+    assert.deepEqual(Object.keys(failuresOf(report)), ["bit", "leaf"]);
   });
 
   await check("a dishonest witness shows a missing constraint, and such a circuit gets no key", () => {
     project.replace("circuits/factors.circom", "bits[i] * (bits[i] - 1) === 0;", "");
     assert.deepEqual(Object.keys(failuresOf(project.report("test"))), ["a dishonest prover cannot use the factor 1 either"]);
+    project.ok("build");
+    project.refuses(/free_signal[^]*has warnings, which --locked does not allow/, "build", "--locked");
     project.replace("circuits/factors.circom", "product <== a * b", "product <-- a * b");
     project.refuses(/main\.product[^]*factors\.circom:28[^]*gets no key/, "prove", "factors", "inputs/factors.json");
+    assert.deepEqual(readdirSync(project.path("zkp-build/factors")), ["factors.r1cs", "factors.sym", "factors.wasm"]);
   });
 
   await check("circom's errors and a missing include name the line", () => {

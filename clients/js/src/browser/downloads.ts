@@ -13,7 +13,7 @@ function failDownload(error: unknown): never {
   throw (error as Error)?.name === "AbortError" ? error : blamed(error, { reason: "download_failed" });
 }
 
-// A file's hash travels in the fragment of its URL, which no server sees. So all caches tell the pinned file from others.
+// A file's hash travels in the fragment of its URL, which neither servers nor the browser's caches see.
 const PIN = "#sha256=";
 export const withPin = (url: string, digits: string): string => url.split("#")[0] + PIN + digits;
 
@@ -43,7 +43,8 @@ function responseToSource(name: string, response: Response, storing?: Promise<un
 }
 
 async function get(url: string, init?: RequestInit): Promise<Response> {
-  const response = await fetch(url, init).catch(failDownload);
+  // The browser's cache may have an earlier file of that name, so it must ask the server.
+  const response = await fetch(url, { ...(url.includes(PIN) && { cache: "no-cache" }), ...init }).catch(failDownload);
   if (!response.ok) failDownload(new Error(`${url}: status ${response.status}`));
   return response;
 }

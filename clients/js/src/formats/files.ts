@@ -44,7 +44,8 @@ export function pathIn(file: unknown): string | undefined {
   return bytes ? new TextDecoder().decode(bytes) : pathIn(fileName);
 }
 
-const isPinned = (file: unknown): file is PinnedFile => classTag(file) === "Object" && "url" in (file as object);
+const isPinned = (file: unknown): file is PinnedFile =>
+  classTag(file) === "Object" && "url" in (file as object) && "sha256" in (file as object);
 
 function pinnedArtifact({ url, sha256 }: PinnedFile): ZKArtifact {
   const [path, digits] = [pathIn(url), /^(?:sha256:|0x)?([0-9a-f]{64})$/i.exec(String(sha256))?.[1]];
@@ -54,7 +55,7 @@ function pinnedArtifact({ url, sha256 }: PinnedFile): ZKArtifact {
 
 /** Whether the value is meant as a file. Its content may still be missing. */
 export const isFile = (value: unknown): value is InputFile =>
-  pathIn(value) !== undefined || bytesIn(value) !== undefined || (isPinned(value) && "sha256" in value) || FILE_TYPES.has(fileType(value));
+  pathIn(value) !== undefined || bytesIn(value) !== undefined || isPinned(value) || FILE_TYPES.has(fileType(value));
 
 /** The path or the bytes of a file. */
 export function artifactOf(file: InputFile): ZKArtifact {

@@ -64,7 +64,7 @@ async function inPlace(system: System, job: Job, options: ProverOptions, logger?
     const { proof, publicSignals } = await job.onServer(prover.client, circuit, { ...options, onWarning }, hasOtherProgram);
     return { proof, publicSignals };
   };
-  const named = typeof zkey === "string" ? prover.circuits[zkey] : undefined;
+  const named = typeof zkey === "string" ? prover.circuits[zkey.split("#sha256=")[0]] : undefined;
   if (named) return onServer(named);
   const kind = await reading("zkey", describeKey(zkey));
   expectSystem(system, kind.system);

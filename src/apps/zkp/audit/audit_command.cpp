@@ -125,15 +125,34 @@ std::optional<UserFile> open_bytecode(const std::string& path) {
   return *std::move(file);
 }
 
+// A path without a dot at its beginning is one from the project's folder, or one of a package.
+std::optional<std::string> find_import(const audit::AuditedFile& contract) {
+  namespace fs = std::filesystem;
+  const std::string_view path =
+      solidity::SourceTokens(base::as_text(contract.bytes)).imported_path();
+  std::error_code missing;
+  for (fs::path folder = fs::absolute(contract.name, missing).lexically_normal();
+       !path.empty() && folder.has_relative_path();) {
+    folder = folder.parent_path();
+    for (const fs::path& file : {folder / path, folder / "node_modules" / path}) {
+      if (is_regular_file(file, missing)) return proximate(file, missing).string();
+    }
+    if (path.starts_with('.')) break;
+  }
+  return std::nullopt;
+}
+
 // Replaces the name of a project's circuit by its files.
 base::Status expand_name(AuditArguments& arguments, const cli::Environment& environment) {
   for (auto path = arguments.paths.begin(); path != arguments.paths.end(); ++path) {
     ZKP_TRY(const auto circuit, build_if_named(*path, Needed::key, environment));
     if (!circuit) continue;
     const project::BuiltFiles& built = circuit->built;
-    arguments.paths.insert(arguments.paths.erase(path),
-                           {circuit->key().string(), built.r1cs.string(), built.sym.string(),
-                            built.wasm.string(), built.contract.string()});
+    arguments.paths.insert(
+        arguments.paths.erase(path),
+        {circuit->key().string(), built.r1cs.string(), built.sym.string(), built.wasm.string()});
+    if (std::error_code missing; exists(built.contract, missing))
+      arguments.paths.push_back(built.contract.string());
     if (arguments.accepted.empty()) arguments.accepted = circuit->accepted.string();
     break;
   }
@@ -165,6 +184,12 @@ base::Result<audit::Report> audit_paths(AuditArguments arguments,
     ZKP_TRY(UserFile file, UserFile::open(path, kind));
     ZKP_CHECK(add_file({path, file.bytes()}, kind, files));
     opened.push_back(std::move(file));
+  }
+  for (const audit::AuditedFile& contract : files.contracts) {
+    const auto path = find_import(contract);
+    if (!path) continue;
+    ZKP_TRY(UserFile file, UserFile::open(*path, Kind::solidity));
+    files.imports[contract.name] = {*path, opened.emplace_back(std::move(file)).bytes()};
   }
   cli::ProgressLine progress("audit");
   ZKP_TRY(

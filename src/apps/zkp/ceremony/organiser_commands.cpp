@@ -83,6 +83,7 @@ struct CeremonyCircuit {
   FilesToCheck files;
   R1csFile r1cs;
   std::optional<UserFile> wasm = {};
+  bool is_of_project = false;
 };
 
 // The record cannot be corrected, so a program is left out if it may be of other constraints.
@@ -109,7 +110,8 @@ base::Result<CeremonyCircuit> open_circuit(const std::string& argument,
   if (built && files.accepted.empty()) files.accepted = built->accepted.string();
   ZKP_TRY(auto r1cs, R1csFile::open(files.r1cs));
   auto wasm = open_program_of(files.r1cs, r1cs);
-  return CeremonyCircuit{name, std::move(files), std::move(r1cs), std::move(wasm)};
+  return CeremonyCircuit{name, std::move(files), std::move(r1cs), std::move(wasm),
+                         built.has_value()};
 }
 
 base::Status create_ceremony(const ceremony::CeremonyPlan& plan,
@@ -141,6 +143,9 @@ base::Status create_ceremony(const ceremony::CeremonyPlan& plan,
             : report.public_powers);
   }
   for (const CeremonyCircuit& circuit : circuits) {
+    const auto first_key = std::filesystem::path(arguments.folder) / ceremony::Folder::kPublic /
+                           (circuit.name + "_0000.zkey");
+    if (circuit.is_of_project) ZKP_CHECK(note_setup(first_key, circuit.r1cs.bytes(), environment));
     if (circuit.wasm)
       fmt::print("{0}: its witness program is published as {0}.wasm.\n", circuit.name);
     for (const std::string& advice : advice_on_size(circuit.r1cs))
@@ -189,7 +194,7 @@ base::Status init(const InitArguments& arguments, const cli::Environment& enviro
   std::deque<CeremonyCircuit> circuits;
   for (const std::string& argument : arguments.circuits) {
     ZKP_TRY(auto opened, open_circuit(argument, arguments, environment));
-    const auto& [name, files, r1cs, wasm] = circuits.emplace_back(std::move(opened));
+    const auto& [name, files, r1cs, wasm, is_of_project] = circuits.emplace_back(std::move(opened));
     plan.circuits.push_back(
         {name, {files.r1cs, r1cs.bytes()}, wasm ? wasm->bytes() : base::ByteView()});
   }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "apps/zkp/project/circuit_names.h"
+#include "apps/zkp/shared/circuit_check.h"
 #include "apps/zkp/shared/commands.h"
 #include "apps/zkp/shared/named_signals.h"
 #include "apps/zkp/shared/witness_files.h"
@@ -39,13 +40,21 @@ base::Result<NamedSignals> find_signals(SignalArguments arguments,
                                         const prover::engine::Curve& curve, std::size_t wire_count,
                                         const cli::Environment& environment) {
   ZKP_CHECK(resolve_name(arguments.sym, &project::BuiltFiles::sym, environment));
-  if (!arguments.sym.empty()) return NamedSignals::open(arguments.sym, curve, wire_count);
+  const auto open = [&](const std::string& sym) {
+    if (std::error_code none; std::filesystem::is_regular_file(arguments.witness, none) &&
+                              is_clearly_older(arguments.witness, sym))
+      cli::warn(
+          {arguments.witness,
+           fmt::format("it is older than {}, so the names may be those of another version", sym)});
+    return NamedSignals::open(sym, curve, wire_count);
+  };
+  if (!arguments.sym.empty()) return open(arguments.sym);
   ZKP_TRY(const auto paths, symbol_files_near(arguments.witness));
   std::vector<std::string> fitting;
   for (const std::filesystem::path& path : paths) {
     if (NamedSignals::open(path.string(), curve, wire_count).ok()) fitting.push_back(path.string());
   }
-  if (fitting.size() == 1) return NamedSignals::open(fitting[0], curve, wire_count);
+  if (fitting.size() == 1) return open(fitting[0]);
   return base::Error{
       base::ErrorCode::invalid_argument,
       fitting.empty()

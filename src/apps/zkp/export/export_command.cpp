@@ -152,7 +152,7 @@ base::Result<ExportFiles> read_export_files(const std::vector<std::string>& path
 constexpr std::string_view kWebTarget = "web";
 
 struct ChainExportArguments {
-  std::string target, folder;
+  std::string target, folder, base_url;
   std::string options;  // Each has a comma before it, as target_named() reads them.
   std::vector<std::string> files = {"verification_key.json", "public.json", "proof.json"};
   bool allow_insecure_setup = false;
@@ -180,7 +180,7 @@ base::Status export_for_chain(ChainExportArguments arguments, const cli::Environ
   if (arguments.target == kWebTarget) {
     if (!arguments.options.empty())
       return wrong_arguments("the options for points are only for chains");
-    return export_for_web(arguments.files, arguments.folder, environment);
+    return export_for_web(arguments.files, arguments.folder, arguments.base_url, environment);
   }
   for (std::string& path : arguments.files)
     ZKP_CHECK(resolve_name(path, &project::BuiltFiles::development_key, environment));
@@ -228,6 +228,10 @@ void add_export_command(CLI::App& app, cli::Chosen& chosen) {
                         "this folder. For the web: the folder for its files")
             ->type_name("FOLDER")
             ->check(cli::refuse_empty);
+        command
+            .add_option("--base-url", arguments.base_url,
+                        "For the web: where pages find that folder, such as /circuits")
+            ->type_name("URL");
         add_insecure_setup_option(command, arguments.allow_insecure_setup);
         for (const chains::TargetOption& option : chains::target_options()) {
           command

@@ -54,7 +54,7 @@ base::Status check_fits_program(const WebFiles& files, base::ByteView zkey, cons
 }  // namespace
 
 base::Status export_for_web(const std::vector<std::string>& paths,
-                            const std::filesystem::path& folder,
+                            const std::filesystem::path& folder, const std::string& base_url,
                             const cli::Environment& environment) {
   ZKP_TRY(const WebFiles files, choose_web_files(paths, environment));
   ZKP_TRY(const auto zkey, UserFile::open(files.zkey, Kind::zkey));
@@ -74,7 +74,9 @@ base::Status export_for_web(const std::vector<std::string>& paths,
     const std::string name = files.name + ".web." + extension;
     outputs.push_back({(folder / name).lexically_normal().string(), kind});
     contents.push_back(bytes);
-    pins[extension] = {{"url", name}, {"sha256", base::to_hex(base::sha256(bytes))}};
+    pins[extension] = {
+        {"url", base_url + (base_url.empty() || base_url.ends_with('/') ? "" : "/") + name},
+        {"sha256", base::to_hex(base::sha256(bytes))}};
   };
   add("zkey", Kind::zkey, compact);
   if (wasm) add("wasm", Kind::wasm, wasm->bytes());

@@ -2,14 +2,13 @@
 
 #include <fmt/format.h>
 
+#include "apps/zkp/project/named_key.h"
 #include "apps/zkp/shared/check_output.h"
 #include "apps/zkp/shared/circuit_check.h"
 #include "apps/zkp/shared/key_warnings.h"
 #include "cli/output/table.h"
 #include "project/circuit_tests.h"
 #include "project/typescript.h"
-#include "prover/circom/formats/generic/container.h"
-#include "prover/engine/stale_key.h"
 #include "statement/proof_systems.h"
 
 namespace zkp::apps {
@@ -17,14 +16,6 @@ namespace {
 
 base::Status write_text(const std::filesystem::path& path, std::string_view text) {
   return base::write_file(path, base::as_bytes(text));
-}
-
-// Section 10 of a key of Groth16 has a hash and a count, and then the contributions.
-bool has_contributions(const std::filesystem::path& zkey) {
-  constexpr std::uint32_t kSection = 10;
-  constexpr std::size_t kEmptyBytes = 64 + 4;
-  const auto file = base::MappedFile::open(zkey);
-  return file.ok() && prover::circom::section_so_far(file->bytes(), kSection).size() > kEmptyBytes;
 }
 
 }  // namespace
@@ -55,6 +46,17 @@ std::vector<std::string> example_inputs_of(const project::ProjectCircuit& circui
   return examples;
 }
 
+base::Result<std::string> remove_derived_files(const project::ProjectCircuit& circuit) {
+  const project::BuiltFiles& files = circuit.built;
+  for (const auto& path :
+       {files.development_key, files.verification_key, files.contract, files.types}) {
+    std::error_code error;
+    if (path != circuit.own_key && !has_contributions(path)) remove(path, error);
+    if (error) return base::file_error(path, "remove", error.value());
+  }
+  return std::string();
+}
+
 base::Result<std::string> check_built_circuit(const project::ProjectCircuit& circuit,
                                               std::span<const std::string> examples,
                                               bool is_thorough,
@@ -80,10 +82,11 @@ base::Result<std::string> check_built_circuit(const project::ProjectCircuit& cir
   const auto sources = report->findings.empty()
                            ? std::vector<tools::explain::SourceFile>()
                            : source_finder(sources_of(circuit), {files.r1cs})("", 0);
-  std::size_t errors = 0, others = 0;
+  std::size_t errors = 0, warnings = 0, others = 0;
   for (const Finding& finding : report->findings) {
     if (finding.is_accepted()) continue;
     ++(finding.severity == Finding::Severity::error ? errors : others);
+    warnings += finding.severity == Finding::Severity::warning ? 1 : 0;
     cli::say_as_zkp(stderr, {describe_finding({finding, place_of(finding, sources), {}, false})});
   }
   const std::string command = fmt::format("`zkp r1cs check {}`", circuit.name);
@@ -91,8 +94,14 @@ base::Result<std::string> check_built_circuit(const project::ProjectCircuit& cir
     return base::Error{
         base::ErrorCode::failed_precondition,
         fmt::format("{0} has a fault, so it gets no key. Repair it, or accept a harmless "
-                    "finding in the file that `accepted` names. `zkp r1cs check {0} --output "
-                    "FOLDER` writes the evidence",
+                    "finding in the file that `accepted` names",
+                    circuit.name)};
+  }
+  if (is_thorough && warnings > 0) {
+    return base::Error{
+        base::ErrorCode::failed_precondition,
+        fmt::format("{} has warnings, which --locked does not allow. Repair the circuit, or accept "
+                    "harmless findings in the file that `accepted` names",
                     circuit.name)};
   }
   if (report->has_timed_out)
@@ -122,33 +131,9 @@ base::Result<std::string> write_key_for_development(const project::ProjectCircui
   return std::string();
 }
 
-base::Result<std::string> check_named_key(const project::ProjectCircuit& circuit, bool is_outdated,
-                                          const cli::Environment& environment) {
-  const std::string path = circuit.own_key.string();
-  ZKP_TRY(const auto zkey, UserFile::open(path, Kind::zkey));
-  ZKP_TRY(const auto r1cs, R1csFile::open(circuit.built.r1cs.string()));
-  const prover::Job job{environment.kernels, environment.random, environment.stop};
-  const base::Status fits =
-      prover::engine::system_of_key(zkey.bytes()).check_made_for(r1cs.bytes(), zkey.bytes(), job);
-  if (!fits.ok() && fits.error().reason != base::Reason::mismatch)
-    return about_file(path, fits.error());
-  if (fits.ok() && !is_outdated) return std::string();
-  base::Error stale{
-      base::ErrorCode::conflict,
-      fmt::format("{} is stale: it was made for other constraints than {} has now. Undo "
-                  "the change, or remove `key` from zkp.toml until there is a new ceremony",
-                  path, circuit.name),
-      base::Reason::mismatch, base::Subject::zkey};
-  if (fits.ok()) {
-    stale.details.push_back({"",
-                             "Only zkp.lock shows this. If `zkp zkey verify` accepts the key for "
-                             "the new constraints, remove its line `key` from zkp.lock"});
-  }
-  return stale;
-}
-
 base::Result<std::string> write_verifier_files(const project::ProjectCircuit& circuit,
-                                               std::span<const std::string> public_signals) {
+                                               std::span<const std::string> public_signals,
+                                               bool allows_insecure) {
   const std::string path = circuit.key().string();
   ZKP_TRY(const auto zkey, UserFile::open(path, Kind::zkey));
   ZKP_TRY_FILE(const std::string json, path,
@@ -160,8 +145,10 @@ base::Result<std::string> write_verifier_files(const project::ProjectCircuit& ci
   options.signals = public_signals;
   ZKP_CHECK(write_text(circuit.built.verification_key,
                        prover::engine::marked_verification_key(json, flaws)));
-  ZKP_CHECK(write_text(circuit.built.contract,
-                       tools::solidity::contract_for(json, texts_of(flaws), options)));
+  if (flaws.empty() || allows_insecure || circuit.own_key.empty()) {
+    ZKP_CHECK(write_text(circuit.built.contract,
+                         tools::solidity::contract_for(json, texts_of(flaws), options)));
+  }
   return circuit.own_key.empty() ? std::string() : fmt::to_string(fmt::join(texts_of(flaws), ". "));
 }
 

@@ -16,7 +16,10 @@ void say_about(const project::ProjectCircuit& circuit, const std::string& text);
 // Returns the inputs of a few tests that expect a witness, as JSON.
 std::vector<std::string> example_inputs_of(const project::ProjectCircuit& circuit);
 
-// Prints what the checker of circuits finds, and fails if it proves a fault.
+// Removes what was made from earlier constraints, so that nobody uses it after a build that fails.
+base::Result<std::string> remove_derived_files(const project::ProjectCircuit& circuit);
+
+// Prints what the checker of circuits finds, and fails if it proves a fault. A thorough check fails for a warning too.
 base::Result<std::string> check_built_circuit(const project::ProjectCircuit& circuit,
                                               std::span<const std::string> examples,
                                               bool is_thorough,
@@ -24,13 +27,11 @@ base::Result<std::string> check_built_circuit(const project::ProjectCircuit& cir
 
 base::Result<std::string> write_key_for_development(const project::ProjectCircuit& circuit,
                                                     const cli::Environment& environment);
-// Fails unless the key that zkp.toml names can be for the circuit's constraints.
-base::Result<std::string> check_named_key(const project::ProjectCircuit& circuit, bool is_outdated,
-                                          const cli::Environment& environment);
 
-// Writes the verification key and the contract.
+// Writes the verification key and the contract. A named key with flaws gets no contract, unless that is allowed.
 base::Result<std::string> write_verifier_files(const project::ProjectCircuit& circuit,
-                                               std::span<const std::string> public_signals);
+                                               std::span<const std::string> public_signals,
+                                               bool allows_insecure);
 base::Result<std::string> write_types(const project::ProjectCircuit& circuit,
                                       std::span<const std::string> public_signals);
 

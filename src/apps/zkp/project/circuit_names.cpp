@@ -36,6 +36,16 @@ base::Status resolve_name(std::string& argument, std::filesystem::path project::
   return {};
 }
 
+base::Status note_setup(const std::filesystem::path& zkey, base::ByteView r1cs,
+                        const cli::Environment& environment) {
+  // A pipe cannot be read again.
+  if (std::error_code missing; !is_regular_file(zkey, missing)) return {};
+  ZKP_TRY(const auto setup, SetupOfKey::of(zkey, r1cs));
+  ZKP_TRY(const auto manifest, find_project());
+  ZKP_TRY(ProjectBuilder builder, ProjectBuilder::begin(manifest, environment));
+  return builder.note_setup(setup);
+}
+
 base::Result<project::Manifest> find_project() {
   ZKP_TRY(auto manifest, project::Manifest::find());
   if (manifest) return *std::move(manifest);

@@ -22,6 +22,10 @@ base::Result<std::optional<project::ProjectCircuit>> build_if_named(
 base::Status resolve_name(std::string& argument, std::filesystem::path project::BuiltFiles::* file,
                           const cli::Environment& environment);
 
+// Notes in the project's lock file that a key of Groth16 was made for these constraints.
+base::Status note_setup(const std::filesystem::path& zkey, base::ByteView r1cs,
+                        const cli::Environment& environment);
+
 // Fails with not_found if there is no project.
 base::Result<project::Manifest> find_project();
 

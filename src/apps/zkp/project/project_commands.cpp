@@ -98,14 +98,25 @@ base::Status test_circuit(const project::ProjectCircuit& circuit, const std::str
                           ProjectBuilder& builder, const cli::Environment& environment,
                           TestResults& results) {
   ZKP_TRY(auto tests, project::read_tests(circuit.tests));
-  if (tests.empty()) cli::warn({circuit.name, "it has no tests in " + circuit.tests.string()});
+  if (tests.empty())
+    cli::warn({circuit.name, fmt::format("it has no tests. They belong in {}",
+                                         circuit.tests.empty() ? "tests/" + circuit.name + ".toml"
+                                                               : circuit.tests.string())});
   std::erase_if(tests,
                 [&](const project::CircuitTest& test) { return !test.name.contains(filter); });
   ZKP_CHECK(builder.compile(circuit));
   if (tests.empty()) return {};
   ZKP_TRY(const auto runner, TestRunner::open(circuit, environment));
+  const project::ProjectCircuit whole = circuit.without_optimization();
+  std::optional<TestRunner> whole_runner;
   for (const project::CircuitTest& test : tests) {
-    ZKP_TRY(const std::string problem, runner.run(test));
+    const bool needs_whole = runner.needs_all_signals(test);
+    if (needs_whole && !whole_runner) {
+      ZKP_CHECK(builder.compile(whole));
+      ZKP_TRY(auto opened, TestRunner::open(whole, environment));
+      whole_runner.emplace(std::move(opened));
+    }
+    ZKP_TRY(const std::string problem, (needs_whole ? *whole_runner : runner).run(test));
     results.add(circuit.name, test, problem);
   }
   return {};
@@ -121,7 +132,9 @@ base::Status test_project(const ProjectArguments& arguments, const cli::Environm
     ZKP_CHECK(test_circuit(*circuit, arguments.filter, builder, environment, results));
   cli::report("tests", results.all);
   if (results.all.empty())
-    return base::Error{base::ErrorCode::not_found, "there is no test to run"};
+    return base::Error{base::ErrorCode::not_found,
+                       arguments.filter.empty() ? "there is no test to run"
+                                                : "no test has the text of --match in its name"};
   if (results.failed > 0) {
     return base::Error{base::ErrorCode::failed_precondition,
                        fmt::format("{} of {} tests failed", results.failed, results.all.size())};
@@ -154,8 +167,8 @@ void add_project_commands(CLI::App& app, cli::Chosen& chosen) {
       [](CLI::App& command, ProjectArguments& arguments) {
         declare_circuits(command, arguments);
         command.add_flag("--locked", arguments.is_locked,
-                         "For CI: fail if anything differs from zkp.lock, and give the check of "
-                         "each circuit its full time");
+                         "For CI: fail if anything differs from zkp.lock, or if the checker of "
+                         "circuits has a warning that you have not accepted");
       },
       build_project);
   cli::add_command<ProjectArguments>(

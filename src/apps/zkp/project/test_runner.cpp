@@ -9,6 +9,8 @@ namespace {
 
 constexpr std::size_t kMaxShownValues = 8;
 
+bool is_removed(const prover::circom::Symbol& symbol) { return !symbol.wire; }
+
 // `place` is a template, or a component with or without "main." and its indices.
 bool has_failed_in(const nlohmann::ordered_json& explanation, const std::string& place) {
   return std::ranges::any_of(explanation["stack"], [&](const auto& location) {
@@ -29,8 +31,22 @@ base::Result<TestRunner> TestRunner::open(const project::ProjectCircuit& circuit
                r1cs.tools.witnesses().read_constraints(r1cs.bytes()));
   ZKP_TRY(auto signals,
           NamedSignals::open(files.sym.string(), program->curve(), program->wire_count()));
+  const std::size_t first_count =
+      1 + std::size_t{r1cs.header.public_count()} + r1cs.header.private_input_count;
+  const bool has_all_inputs = std::ranges::none_of(
+      signals.symbols().first(std::min(first_count, signals.symbols().size())), is_removed);
   return TestRunner(circuit, environment, std::move(wasm), std::move(program),
-                    std::move(constraints), std::move(signals));
+                    std::move(constraints), std::move(signals), has_all_inputs);
+}
+
+bool TestRunner::needs_all_signals(const project::CircuitTest& test) const {
+  const auto lacks = [&](const project::TestValues& values) {
+    const auto selected = signals_.select(values.name);
+    return selected.ok() && std::ranges::any_of(*selected, is_removed);
+  };
+  const bool is_mixed = !has_all_inputs_ || std::ranges::count(circuit_.options, "--O2") > 0;
+  return std::ranges::any_of(test.expected, lacks) || std::ranges::any_of(test.forged, lacks) ||
+         (is_mixed && !test.forged.empty());
 }
 
 base::Result<std::string> TestRunner::run(const project::CircuitTest& test) const {
@@ -96,17 +112,21 @@ base::Result<std::string> TestRunner::compare_values(const project::CircuitTest&
 
 base::Result<std::string> TestRunner::try_forgery(const project::CircuitTest& test,
                                                   const prover::circom::Witness& honest) const {
-  std::vector<tools::WireValue> changes;
+  tools::Forgery forgery;
+  for (const std::string& name : test.chosen) {
+    ZKP_TRY(const auto symbols, signals_.select(name));
+    for (const auto& symbol : symbols) forgery.free_inputs.push_back(symbol.wire.value_or(0));
+  }
   for (const auto& [name, json] : test.forged) {
     ZKP_TRY(const auto values, signals_.read_values(name, json));
-    for (const auto& [signal, value] : values) changes.push_back(value);
+    for (const auto& [signal, value] : values) forgery.changes.push_back(value);
   }
   const auto is_honest = [&](const tools::WireValue& change) {
     return honest.reveal()[change.wire] == change.value;
   };
-  if (std::ranges::all_of(changes, is_honest))
+  if (std::ranges::all_of(forgery.changes, is_honest))
     return std::string("The honest witness has the forged values too.");
-  const auto forged = constraints_->forge(honest, changes, environment_.stop);
+  const auto forged = constraints_->forge(honest, forgery, environment_.stop);
   if (!forged) return std::string();
   std::vector<std::string> lines = {"The constraints accept a dishonest witness:"};
   for (const prover::circom::Symbol& symbol : signals_.symbols()) {

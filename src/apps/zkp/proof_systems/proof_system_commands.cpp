@@ -123,6 +123,12 @@ base::Status prove(ProveArguments arguments, const cli::Environment& environment
   ZKP_TRY_FILE(const auto key, arguments.zkey, one_shot.load(zkey.bytes(), arguments.system));
   flaws.warn_if_unsafe();
   warn_if_unused(one_shot.beside(), *key);
+  const prover::Job check{.kernels = environment.kernels,
+                          .random = environment.random,
+                          .stop = environment.stop,
+                          .threads = arguments.threads};
+  if (witness.size() == key->wire_count())
+    ZKP_CHECK(about_file(arguments.zkey, one_shot.refuse_if_stale(zkey.bytes(), check)));
   ZKP_CHECK(save_proof(arguments, arguments.witness, out, environment, [&](prover::Job job) {
     job.ranges = one_shot.find_ranges(*key, job);
     return engine::prove(*key, witness, job);
@@ -133,7 +139,7 @@ base::Status prove(ProveArguments arguments, const cli::Environment& environment
 
 struct FullProveArguments : ProofArguments {
   WitnessFiles files;
-  const CLI::Option* zkey_option = nullptr;
+  const CLI::App* command = nullptr;
 };
 
 base::Status full_prove(const FullProveArguments& arguments, const cli::Environment& environment) {
@@ -203,9 +209,14 @@ base::Status full_prove_by_name_or_paths(FullProveArguments arguments,
     return full_prove(arguments, environment);
   }
   arguments.files.wasm = circuit->built.wasm.string();
-  const bool has_other_key = *arguments.zkey_option && arguments.zkey != circuit->name;
+  const bool has_other_key =
+      arguments.command->count("zkey") > 0 && arguments.zkey != circuit->name;
   if (has_other_key && (arguments.zkey.ends_with(".json") || arguments.zkey == "-")) {
-    if (arguments.proof != ProofArguments{}.proof) arguments.public_signals = arguments.proof;
+    if (arguments.command->count("public") > 0)
+      return base::Error{base::ErrorCode::invalid_argument,
+                         "want a key or two outputs after the circuit's name",
+                         base::Reason::wrong_arguments};
+    if (arguments.command->count("proof") > 0) arguments.public_signals = arguments.proof;
     arguments.proof = arguments.zkey;
   } else if (has_other_key) {
     return full_prove(arguments, environment);
@@ -311,6 +322,7 @@ base::Result<statement::JsonProof> read_proof_files(const VerifyArguments& argum
 }
 
 base::Status verify_files(VerifyArguments arguments, const cli::Environment& environment) {
+  const std::string given = arguments.verification_key;
   ZKP_CHECK(resolve_name(arguments.verification_key, &project::BuiltFiles::verification_key,
                          environment));
   ZKP_TRY(const std::string key_json,
@@ -318,6 +330,8 @@ base::Status verify_files(VerifyArguments arguments, const cli::Environment& env
               ? read_as_json(arguments.verification_key, base::Subject::verification_key)
               : read_exported(arguments.target, arguments.verification_key,
                               base::Subject::verification_key));
+  if (given != arguments.verification_key)
+    arguments.system = cli::Json::parse(key_json).at("protocol");
   const engine::Curve& curve = engine::curve_of_json(key_json);
   const prover::systems::VerifierOptions job{
       .kernels = environment.kernels, .random = environment.random, .is_for_one_proof = true};
@@ -390,7 +404,7 @@ void add_system_group(CLI::App& app, cli::Chosen& chosen, const SystemGroup& def
                                "Inputs (JSON), - for standard input");
         cli::add_file_argument(command, "wasm", arguments.files.wasm, "Witness program (.wasm)");
         cli::add_file_argument(command, "zkey", arguments.zkey, "Proving key (.zkey)");
-        arguments.zkey_option = command.get_option("zkey");
+        arguments.command = &command;
         declare_proof(command, arguments);
         add_reduce_inputs_option(command, arguments.files.reduce_inputs);
       },

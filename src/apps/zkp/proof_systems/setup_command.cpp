@@ -130,6 +130,7 @@ base::Status refuse_hidden_flaws(base::ByteView ptau, std::string_view system) {
 }
 
 base::Status set_up(SetupArguments arguments, const cli::Environment& environment) {
+  const std::string given = arguments.r1cs;
   ZKP_CHECK(resolve_name(arguments.r1cs, &project::BuiltFiles::r1cs, environment));
   if (arguments.has_ceremony && arguments.zkey.empty() && is_path_of_new_key(arguments.ptau)) {
     return set_up_for_development(arguments, arguments.ptau, environment);
@@ -168,6 +169,7 @@ base::Status set_up(SetupArguments arguments, const cli::Environment& environmen
     cli::say_as_snarkjs(out.messages(), universal_setup_entries(arguments.system, result, r1cs));
     return {};
   }
+  if (given != arguments.r1cs) ZKP_CHECK(note_setup(zkey, r1cs.bytes(), environment));
   warn_of(arguments.ptau, flaws_of(arguments.ptau, {.ptau = ptau.bytes()}));
   cli::say_warning(
       "zkp: ",

@@ -92,8 +92,8 @@ std::string describe_finding(const ShownFinding& shown) {
                                       more == 0 ? "" : fmt::format(" and {} more", more)));
   } else if (!finding.witnesses.empty()) {
     add_line("Evidence:", finding.witnesses.size() == 1
-                              ? "a witness, which --output FOLDER writes"
-                              : "two witnesses, which --output FOLDER writes");
+                              ? "a witness, which `r1cs check --output FOLDER` writes"
+                              : "two witnesses, which `r1cs check --output FOLDER` writes");
   }
   return add_line("Id:", finding.id);
 }

@@ -101,9 +101,8 @@ base::Result<std::vector<NamedSignals::NamedValue>> NamedSignals::read_values(
   for (const prover::circom::Symbol& symbol : selected) {
     if (!symbol.wire) {
       return wrong_signal(
-          fmt::format("{} is not in the witness, because circom has replaced it by other signals "
-                      "or a constant. "
-                      "Name one of those, or compile with the optimization 0",
+          fmt::format("{} is not in the witness, because circom's optimization has removed it. "
+                      "Compile with --O0, which is `optimization = 0` in a project",
                       symbol.name));
     }
     values.push_back({symbol.name, {*symbol.wire, given[values.size()]}});

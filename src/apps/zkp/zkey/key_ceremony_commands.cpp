@@ -147,10 +147,13 @@ base::Status verify_against(const KeyCeremony& phase_2, KeyCeremony::Origin orig
 }
 
 base::Status verify_key(VerifyKeyArguments arguments, const cli::Environment& environment) {
+  const std::string given = arguments.origin;
   ZKP_CHECK(resolve_name(arguments.origin, &project::BuiltFiles::r1cs, environment));
   ZKP_TRY(const auto r1cs, R1csFile::open(arguments.origin));
-  return verify_against(ceremony_of(r1cs.tools), KeyCeremony::Origin::circuit, r1cs.bytes(),
-                        arguments, environment);
+  ZKP_CHECK(verify_against(ceremony_of(r1cs.tools), KeyCeremony::Origin::circuit, r1cs.bytes(),
+                           arguments, environment));
+  return given == arguments.origin ? base::Status()
+                                   : note_setup(arguments.zkey, r1cs.bytes(), environment);
 }
 
 base::Status verify_key_from_first(const VerifyKeyArguments& arguments,

@@ -292,7 +292,8 @@ base::Result<Registration> Registry::add(const CircuitUpload& upload, std::stop_
     if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();
     registration.circuit.inputs = circuit.inputs;
   }
-  if (stored.public_names.empty() && !circuit.public_names.empty()) {
+  // Nothing shows that a .sym has the right names of the outputs, so a later one can correct it.
+  if (!circuit.public_names.empty() && stored.public_names != circuit.public_names) {
     const base::Status named =
         deps_.store.circuits().set_public_names(stored.id, circuit.public_names);
     if (!named.ok() && named.error().code != ErrorCode::not_found) return named.error();

@@ -79,10 +79,9 @@ constexpr PgQuery kSetInputs{
     "UPDATE circuits SET inputs_json = "
     "CASE WHEN inputs_json LIKE '%\"dimensions\":%' THEN inputs_json ELSE $2 END "
     "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
-constexpr PgQuery kSetPublicNames{
-    "set_public_names",
-    "UPDATE circuits SET public_names_json = coalesce(nullif(public_names_json, '[]'), $2) "
-    "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
+constexpr PgQuery kSetPublicNames{"set_public_names",
+                                  "UPDATE circuits SET public_names_json = $2 "
+                                  "WHERE id = $1 AND version IS NOT NULL RETURNING id"};
 constexpr PgQuery kDeleteCircuits{
     "delete_circuits",
     "WITH deletion AS MATERIALIZED (SELECT * FROM delete_circuits($1, $2, $3, $4, $5)), "

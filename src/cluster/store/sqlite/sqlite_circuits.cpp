@@ -321,10 +321,10 @@ class SqliteCircuits final : public CircuitStore {
   }
   base::Status set_public_names(const CircuitId& id, const statement::PublicNames& names) override {
     return database_.write([&](DbConnection& c, Notifications&) -> base::Status {
-      ZKP_CHECK(c.run(
-          "UPDATE circuits SET public_names_json = coalesce(nullif(public_names_json, '[]'), ?) "
-          "WHERE id = ? AND version IS NOT NULL AND deleted_at IS NULL",
-          statement::write_public_names(names), id.to_string()));
+      ZKP_CHECK(
+          c.run("UPDATE circuits SET public_names_json = ? "
+                "WHERE id = ? AND version IS NOT NULL AND deleted_at IS NULL",
+                statement::write_public_names(names), id.to_string()));
       return c.changed() ? base::Status() : no_circuit(id.to_string());
     });
   }

@@ -279,11 +279,11 @@ TEST_P(StoreConformance, InputsCanBeNamedLater) {
   EXPECT_EQ(code_of(store_->circuits().set_inputs({"test/2"}, named)), ErrorCode::not_found);
 }
 
-TEST_P(StoreConformance, PublicSignalsAreNamedOnce) {
+TEST_P(StoreConformance, TheNamesOfPublicSignalsCanBeCorrected) {
   const CircuitId id = ok(add_version(kVote, with_key("sha256:a"))).id;
   const statement::PublicNames names = {"root", "path[0]"};
-  EXPECT_TRUE(store_->circuits().set_public_names(id, names).ok());
   EXPECT_TRUE(store_->circuits().set_public_names(id, {"other"}).ok());
+  EXPECT_TRUE(store_->circuits().set_public_names(id, names).ok());
   EXPECT_EQ(ok(store_->circuits().find_circuit(id)).public_names, names);
   EXPECT_EQ(code_of(store_->circuits().set_public_names({"default:vote@2"}, names)),
             ErrorCode::not_found);

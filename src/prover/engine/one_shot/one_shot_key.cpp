@@ -24,7 +24,7 @@ std::string version_of(const std::filesystem::path& path) {
 
 OneShotKey::OneShotKey(const std::string& path, Timing timing, unsigned threads,
                        std::optional<UserCache> cache, const std::string& program)
-    : r1cs_(program.empty() ? std::nullopt : find_r1cs_of(program)),
+    : r1cs_(find_r1cs_of(program.empty() ? path : program)),
       threads_(threads),
       beside_(path, timing, threads),
       cache_(std::move(cache)),

@@ -19,7 +19,7 @@ class OneShotKey {
   // Works like CacheBesideKey::load_key().
   base::Result<std::unique_ptr<const systems::LoadedKey>> load(base::ByteView zkey,
                                                                std::string_view system);
-  // Works like refuse_stale_key() if the program has an .r1cs. The user's cache remembers a success.
+  // Works like refuse_stale_key() if the program, or without one the key, has an .r1cs. The user's cache remembers a success.
   [[nodiscard]] base::Status refuse_if_stale(base::ByteView zkey, const Job& job) const;
   // Returns ranges for the job of the proof, if files beside the key show some that it lacks.
   [[nodiscard]] std::shared_ptr<const WireRanges> find_ranges(const systems::LoadedKey& key,

@@ -104,10 +104,27 @@ void audit_exported_warnings(const AuditedFile& contract, Report& report) {
 
 // REQUIRES: the code is that of zkp, apart from what ContractOptions change.
 void audit_additions(const AuditedKey& contract, const SourceTokens& code,
-                     const std::optional<AuditedFile>& sym, Report& report) {
-  for (const SourceTokens::Match& parent : code.find_all("contract @ is @ {")) {
-    report.not_checked.push_back(fmt::format("Whether {}, which {} inherits, is only an interface.",
-                                             parent[1], contract.file.name));
+                     const AuditedFiles& files, Report& report) {
+  const std::optional<AuditedFile>& sym = files.sym;
+  // The constructor of a parent could deploy any other code.
+  for (const SourceTokens::Match& parent : code.find_all("is @ {")) {
+    const auto imported = files.imports.find(contract.file.name);
+    const std::string claim =
+        fmt::format("{}, which {} inherits, is", parent[0], contract.file.name);
+    if (imported == files.imports.end()) {
+      report.needs_file(fmt::format(
+          "Whether {} only an interface: put its file where the import names it.", claim));
+    } else if (code.find_all("import").size() == 1 &&
+               code.has(fmt::format("import {{ {} }}", parent[0])) &&
+               SourceTokens(base::as_text(imported->second.bytes))
+                   .has(fmt::format("interface {}", parent[0]))) {
+      report.checked.push_back(
+          fmt::format("{} only an interface in {}.", claim, imported->second.name));
+    } else {
+      report.warning("unknown_code", contract.file,
+                     fmt::format("it inherits {}, which is no interface in {}", parent[0],
+                                 imported->second.name));
+    }
   }
   constexpr std::string_view kPlace = "uint256 internal constant @ = # ;";
   if (!code.has("library @ {")) return;
@@ -140,7 +157,7 @@ void audit_contract_code(const AuditedKey& contract, const AuditedFiles& files, 
   const std::string exported = solidity::contract_for(contract.json);
   if (code.has_code_of(SourceTokens(exported))) {
     report.checked.push_back(fmt::format("{} has the code that zkp exports.", contract.file.name));
-    return audit_additions(contract, code, files.sym, report);
+    return audit_additions(contract, code, files, report);
   }
   const bool is_from_zkp = code.has("bool valid") || code.has("are_scalars(");
   if (is_from_zkp || is_strict) {

@@ -9,8 +9,7 @@ namespace zkp::prover::tools::check::inline ZKP_CURVE {
 // constraints that use them, in a faulty circuit too. So the search adapts all that follows from
 // them, as a dishonest prover would.
 std::optional<circom::Witness> forge(const circom::ConstraintSystem& system,
-                                     const circom::Witness& honest,
-                                     std::span<const WireValue> changes,
+                                     const circom::Witness& honest, const Forgery& forgery,
                                      const std::stop_token& stop);
 
 }  // namespace zkp::prover::tools::check::inline ZKP_CURVE

@@ -90,8 +90,9 @@ inline constexpr Kind kUnusedInput{
     "unused_input", warning,
     "No output and no check of the compiled circuit depends on {0}. A proof says nothing about it.",
     "Look for a <-- or an assert() that uses it, and for a result that nothing constrains. If a "
-    "public input only names a recipient, constrain its square. If a private input is constrained "
-    "to equal another signal, --O0 keeps it."};
+    "public input only names a recipient, constrain its square. circom also removes a private "
+    "input "
+    "that equals another signal, or with --O2 a sum of others. --O0 keeps it."};
 inline constexpr Kind kUnboundedOperand{
     "unbounded_operand", warning,
     "{0} is compared, but has no range check. Unless other constraints exclude it, a number just "

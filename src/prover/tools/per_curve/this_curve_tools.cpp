@@ -63,9 +63,9 @@ class LoadedConstraints final : public Constraints {
     return circom::find_unsatisfied(system_, witness);
   }
   [[nodiscard]] std::optional<circom::Witness> forge(const circom::Witness& honest,
-                                                     std::span<const WireValue> changes,
+                                                     const Forgery& forgery,
                                                      const std::stop_token& stop) const override {
-    return check::forge(system_, honest, changes, stop);
+    return check::forge(system_, honest, forgery, stop);
   }
   [[nodiscard]] base::Error unsatisfied(std::size_t constraint) const override {
     return circom::unsatisfied(system_, constraint);

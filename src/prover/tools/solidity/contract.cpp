@@ -4,6 +4,7 @@
 #include <array>
 #include <cctype>
 #include <cstddef>
+#include <map>
 #include <set>
 
 #include <fmt/format.h>
@@ -52,12 +53,15 @@ std::string library_of_places(const std::string& contract, std::span<const std::
       "\n/// The places of the public signals in the last argument of {0}.verifyProof.\n"
       "library {0}Signals {{\n",
       contract);
-  std::set<std::string> taken;
+  // Signals that would share a name all get their places into it, so that none takes another's name later.
+  std::map<std::string, std::set<std::string_view>> users;
+  for (const std::string& signal : signals)
+    users[constant_name(array_of(signal))].insert(array_of(signal));
   for (std::size_t first = 0, end = 0; first < signals.size(); first = end) {
     while (end < signals.size() && array_of(signals[end]) == array_of(signals[first])) ++end;
     std::string name = constant_name(array_of(signals[first]));
-    while (!is_identifier(name) || name == "_" || !taken.insert(name).second)
-      name = fmt::format("SIGNAL_{}_{}", first, name);
+    if (!is_identifier(name) || name == "_" || users[name].size() > 1)
+      name = fmt::format("Signal{}_{}", first, name);
     text += fmt::format(
         "    uint256 internal constant {} = {};{}\n", name, first,
         end == first + 1 ? "" : fmt::format(" // {} to {}", signals[first], signals[end - 1]));

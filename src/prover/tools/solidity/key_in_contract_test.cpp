@@ -68,7 +68,7 @@ TEST(Tokens, ComparesCodeWithoutNamesOfContracts) {
   EXPECT_TRUE(code.has_code_of(SourceTokens("// B\ncontract  B {uint x=1;}")));
   EXPECT_FALSE(code.has_code_of(SourceTokens("contract A { uint x = 2; }")));
   EXPECT_FALSE(code.has_code_of(SourceTokens("contract A { pragma() back_door(); uint x = 1; }")));
-  EXPECT_FALSE(code.has_code_of(SourceTokens("contract A is Evil { uint x = 1; }")));
+  EXPECT_FALSE(code.has_code_of(SourceTokens("contract A is Evil(1) { uint x = 1; }")));
   EXPECT_TRUE(
       SourceTokens("assembly {}").has_code_of(SourceTokens(R"(assembly ("memory-safe") {})")));
 }

@@ -137,6 +137,16 @@ Words SourceTokens::hex_literals_after(std::string_view pattern) const {
   return digits;
 }
 
+std::string_view SourceTokens::imported_path() const {
+  const auto imports = find_all("import { @ } @ @");
+  if (imports.empty() || imports[0][1] != "from") return {};
+  // Strings are no tokens, but the source has this one between the last two.
+  const std::string_view text(imports[0][1].data() + imports[0][1].size(), imports[0][2].data());
+  const bool is_plain = text.size() > 3 && text.starts_with(" \"") &&
+                        text.find_first_of("\"\\", 2) == text.size() - 1;
+  return is_plain ? text.substr(2, text.size() - 3) : std::string_view();
+}
+
 bool SourceTokens::has_code_of(const SourceTokens& other) const {
   return code_in(tokens_) == code_in(other.tokens_);
 }

@@ -24,6 +24,9 @@ class SourceTokens {
   // Returns the digits of the literals hex"..." that directly follow the first match of a pattern.
   [[nodiscard]] std::vector<std::string_view> hex_literals_after(std::string_view pattern) const;
 
+  // Returns the path in the first `import ... from "PATH"`, or an empty text.
+  [[nodiscard]] std::string_view imported_path() const;
+
   // Returns whether both sources have the same code, apart from pragmas and what ContractOptions change.
   [[nodiscard]] bool has_code_of(const SourceTokens& other) const;
 

@@ -60,10 +60,16 @@ async function openFile(path: string): Promise<Source> {
   return { name: path, sizeBytes: (await stat(path)).size, pieces: readFileInPieces(path) };
 }
 
-async function findR1cs(program: string): ReturnType<Required<Host>["findR1cs"]> {
-  const [folder, name] = [dirname(program), `${basename(program).replace(/(\.wasm)?\.[^.]*$/, "")}.r1cs`];
-  for (const place of folder.endsWith("_js") ? [folder, dirname(folder)] : [folder]) {
-    const path = join(place, name);
+async function findR1cs(neighbour: string): ReturnType<Required<Host>["findR1cs"]> {
+  const [, name, kind] = /^(.*?)(\.wasm|\.zkey)?(\.[^.]*)?$/s.exec(basename(neighbour))!;
+  const folder = dirname(neighbour);
+  const stems = [
+    name,
+    ...(kind === ".zkey" ? [name.replace(/_(final|\d{4})$/, "")] : []),
+    ...(folder.endsWith("_js") ? [`../${name}`] : []),
+  ];
+  for (const stem of stems) {
+    const path = join(folder, `${stem}.r1cs`);
     const file = await stat(path).catch(() => undefined);
     if (file?.isFile()) return { path, version: `${path} ${file.size} ${file.ctimeMs}` };
   }

@@ -101,9 +101,9 @@ export class Files {
     await withErrorContext(name, read, "cache");
   }
 
-  /** Fails if the program has an .r1cs, and the key was made for other constraints. A file that does not load shows nothing. */
-  async refuseStaleKey(key: FileInWorker, program: NativeFile): Promise<void> {
-    const r1cs = typeof program === "string" ? await this.host.findR1cs?.(program) : undefined;
+  /** Fails if the file, a program or the key, has an .r1cs, and the key was made for other constraints. A file that does not load shows nothing. */
+  async refuseStaleKey(key: FileInWorker, file: NativeFile): Promise<void> {
+    const r1cs = typeof file === "string" ? await this.host.findR1cs?.(file) : undefined;
     if (!r1cs || r1cs.version === key.fittingR1cs) return;
     try {
       const source = await this.host.open(r1cs.path, this.pool.signal);

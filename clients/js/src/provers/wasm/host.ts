@@ -49,8 +49,8 @@ export interface Host {
   open(path: string, signal: AbortSignal): Promise<Source>;
   /** Works like open() for a key or its cache, and may store the file for later visits. */
   openKey?(path: string, signal: AbortSignal): Promise<Source>;
-  /** Finds the .r1cs of a witness program, as src/prover/engine/stale_key.h does. `version` changes with the file. */
-  findR1cs?(programPath: string): Promise<{ path: string; version: string } | undefined>;
+  /** Finds the .r1cs of a witness program or a key, as src/prover/engine/stale_key.h does. `version` changes with the file. */
+  findR1cs?(path: string): Promise<{ path: string; version: string } | undefined>;
   /** Opens the cache of the prepared key at `keyPath`, if there is one. */
   openCache(keyPath: string): Promise<CacheSource | undefined>;
   /** May keep the cache for openCache(). */

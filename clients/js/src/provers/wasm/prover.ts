@@ -304,7 +304,7 @@ export class WasmProver implements NativeProver {
         thread.run("prove", [key.held.id, witness.program ?? 0, remote, executors, isUniform(timing)], { onProgress: whileProving });
       const { cacheProblem, ...proof } = await withErrorContext(witnessName, () => thread.offer(witness, prove));
       // This comes last, so that a program with another number of wires gets the error that says so.
-      if (program) await turn.files.refuseStaleKey(key, program);
+      await turn.files.refuseStaleKey(key, program ?? file);
       key.hasInvalidCache = cacheProblem !== undefined;
       if (cacheProblem) warnOfCache(`${key.cacheName ?? CACHE_IN_MEMORY}: ${cacheProblem}`);
       return proof;

@@ -285,6 +285,19 @@ base::Status check_sizes(const circom::R1csLayout& r1cs, const StoredKey& zkey) 
 }
 
 // Checks the key's matrices, against the .r1cs if there is one. Returns the number of constraints.
+bool has_mark(const StoredKey& zkey) {
+  return base::as_text(zkey.contributions).starts_with(kMarkOfConstraints);
+}
+
+base::Status check_mark(base::ByteView r1cs, const StoredKey& zkey) {
+  if (!has_mark(zkey)) return {};
+  ZKP_TRY(const base::Bytes mark, mark_of_constraints(r1cs));
+  if (base::as_text(zkey.contributions).starts_with(base::as_text(mark))) return {};
+  return zkey.file.error(
+      "it was made for other constraints. " + std::string(circom::kOtherCompilation),
+      base::Reason::mismatch);
+}
+
 base::Result<std::uint32_t> check_matrices(const KeyComparison& checker, const StoredKey& zkey,
                                            const std::optional<base::ByteView>& r1cs_file) {
   if (!r1cs_file) {
@@ -295,6 +308,7 @@ base::Result<std::uint32_t> check_matrices(const KeyComparison& checker, const S
   ZKP_TRY(const circom::R1csLayout r1cs, circom::R1csLayout::parse(*r1cs_file));
   ZKP_CHECK(check_sizes(r1cs, zkey));
   ZKP_CHECK(checker.check_matrices(r1cs));
+  ZKP_CHECK(check_mark(*r1cs_file, zkey));
   return r1cs.constraint_count;
 }
 
@@ -386,14 +400,10 @@ base::Result<base::Bytes> mark_of_constraints(base::ByteView r1cs) {
 base::Status check_made_for(base::ByteView r1cs, base::ByteView zkey_file,
                             const CircuitCheckOptions& options) {
   ZKP_TRY(const auto zkey, open_stored_key(zkey_file));
-  const std::string_view circuit_hash = base::as_text(zkey->contributions);
-  if (!circuit_hash.starts_with(kMarkOfConstraints))
-    return check_constraint_system(r1cs, zkey_file, options);
+  if (!has_mark(*zkey)) return check_constraint_system(r1cs, zkey_file, options);
   ZKP_TRY(const circom::R1csLayout layout, circom::R1csLayout::parse(r1cs));
   ZKP_CHECK(check_sizes(layout, *zkey));
-  ZKP_TRY(const base::Bytes mark, mark_of_constraints(r1cs));
-  if (circuit_hash.starts_with(base::as_text(mark))) return {};
-  return zkey->file.error("it was made for other constraints", base::Reason::mismatch);
+  return check_mark(r1cs, *zkey);
 }
 
 }  // namespace zkp::prover::systems::groth16::inline ZKP_CURVE

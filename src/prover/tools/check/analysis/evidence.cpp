@@ -184,6 +184,13 @@ std::optional<circom::Witness> WitnessCollector::find_witness_in_style(unsigned 
   return values ? checked(values->reveal()) : std::nullopt;
 }
 
+std::optional<circom::Witness> WitnessCollector::find_forgery_with(Terms fixed) {
+  const auto values =
+      search_.find({.like = firsts_.front().reveal(), .fixed = fixed, .begins_at_end = true});
+  auto witness = values ? checked(values->reveal()) : std::nullopt;
+  return witness ? std::move(witness) : find_witness_with(fixed);
+}
+
 std::optional<circom::Witness> WitnessCollector::find_witness_with(Terms fixed) {
   allow_work(1);
   for (unsigned attempt = 0; attempt < firsts_.size() + kStyles && may_go_on(); ++attempt) {

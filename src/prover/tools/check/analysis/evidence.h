@@ -35,6 +35,8 @@ class WitnessCollector {
   void force_divisors_to_zero();
   // Returns a witness in which these wires have these values.
   std::optional<circom::Witness> find_witness_with(Terms fixed);
+  // Also tries to keep the results of the first witness. REQUIRES: there is one.
+  std::optional<circom::Witness> find_forgery_with(Terms fixed);
   std::optional<circom::Witness> find_witness_in_style(unsigned style);
 
   // Each pair differs in an output in which no earlier one does, or is the first of its place.

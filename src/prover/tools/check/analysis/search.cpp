@@ -86,8 +86,12 @@ std::optional<Values> Search::find(const Wish& wish) {
     solver_.require_zero(doubt->row, *divisor_of(circuit_.row(doubt->row), doubt->wire));
     if (!solver_.set(doubt->wire, preferred_value(doubt->wire, wish))) return std::nullopt;
   }
-  if (!solver_.propagate() || !choose(inputs_, wish) || !choose(uniqueness_.order, wish))
-    return std::nullopt;
+  if (!solver_.propagate()) return std::nullopt;
+  for (std::size_t left = wish.begins_at_end ? uniqueness_.order.size() : 0; left-- > 0;) {
+    const Wire wire = uniqueness_.order[left];
+    if (!solver_.is_set(wire) && !solver_.is_exhausted()) try_value(wire, wish.like[wire]);
+  }
+  if (!choose(inputs_, wish) || !choose(uniqueness_.order, wish)) return std::nullopt;
   return Values::copy_of(solver_.values());
 }
 

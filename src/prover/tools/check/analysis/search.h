@@ -18,7 +18,9 @@ class Search {
     std::span<const Fr> like = {};  // If given, its values are preferred to those of the style.
     Terms fixed = {};               // Wires with the values that they must have.
     const Doubt* zero_divisor = nullptr;  // A quotient whose divisor must be 0.
-    bool is_tolerant = false;             // Whether a result may violate constraints.
+    // Whether the last wires keep the values of `like` first, so that earlier ones must adapt.
+    bool begins_at_end = false;
+    bool is_tolerant = false;  // Whether a result may violate constraints.
   };
   // What another value for a doubtful wire leads to.
   struct Variant {
