@@ -19,6 +19,7 @@ struct LockFile {
   std::map<std::string, LockedCircuit> circuits;
   // A key of Groth16 hides a part of its constraints. So this has the digest of the constraints of each
   // setup that the project has seen, by a digest that all keys of that setup share. It only grows.
+  // The word "assumed" comes before a digest that nothing has confirmed.
   std::map<std::string, std::string> setups = {};
 
   friend bool operator==(const LockFile&, const LockFile&) = default;

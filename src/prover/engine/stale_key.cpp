@@ -9,23 +9,26 @@ namespace zkp::prover::engine {
 
 std::optional<std::filesystem::path> find_r1cs_of(const std::filesystem::path& file) {
   namespace fs = std::filesystem;
-  fs::path beside = file;
-  const fs::path inner = beside.stem().extension();
-  if (inner == ".wasm" || inner == ".zkey") beside.replace_extension();  // As in NAME.wasm.gz.
-  const bool is_key = beside.extension() == ".zkey";
+  fs::path plain = file.filename();
+  const fs::path inner = plain.stem().extension();
+  if (inner == ".wasm" || inner == ".zkey") plain.replace_extension();  // As in NAME.wasm.gz.
   std::error_code missing;
-  if (fs::is_regular_file(beside.replace_extension(".r1cs"), missing)) return beside;
-  const std::string name = beside.stem().string(), last = name.substr(name.rfind('_') + 1);
-  if (is_key && last != name &&
-      (last == "final" ||
-       (last.size() == 4 && last.find_first_not_of("0123456789") == std::string::npos))) {
-    beside.replace_filename(name.substr(0, name.rfind('_')) + ".r1cs");
-    if (fs::is_regular_file(beside, missing)) return beside;
+  const std::string folder =
+      fs::absolute(file, missing).lexically_normal().parent_path().filename().string();
+  const std::string name = plain.stem().string(), last = name.substr(name.find_last_of("_.") + 1);
+  std::vector<std::string> stems = {name};
+  if (folder.ends_with("_js")) stems.push_back("../" + name);
+  if (plain.extension() == ".zkey" && last != name) {
+    const bool is_count =
+        last.size() == 4 && last.find_first_not_of("0123456789") == std::string::npos;
+    if (is_count || last == "final" || last == "groth16" || last == "plonk")
+      stems.push_back(name.substr(0, name.size() - last.size() - 1));
+    if (last == "pkey") stems.push_back(folder);
   }
-  const fs::path folder = fs::absolute(file, missing).lexically_normal().parent_path();
-  const fs::path above = (beside.parent_path() / ".." / beside.filename()).lexically_normal();
-  if (folder.filename().string().ends_with("_js") && fs::is_regular_file(above, missing))
-    return above;
+  for (const std::string& stem : stems) {
+    const fs::path path = (file.parent_path() / (stem + ".r1cs")).lexically_normal();
+    if (fs::is_regular_file(path, missing)) return path;
+  }
   return std::nullopt;
 }
 

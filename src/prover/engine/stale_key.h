@@ -10,7 +10,8 @@
 namespace zkp::prover::engine {
 
 // Returns the path of the .r1cs of a witness program or a key, if it exists. That of NAME.wasm is
-// NAME.r1cs beside it or beside its folder NAME_js. It is also that of NAME.zkey, NAME_final.zkey and NAME_0001.zkey.
+// NAME.r1cs beside it or beside its folder NAME_js. It is also that of NAME.zkey, NAME_final.zkey,
+// NAME_0001.zkey, hardhat-zkit's NAME.groth16.zkey, and circomkit's NAME/groth16_pkey.zkey.
 std::optional<std::filesystem::path> find_r1cs_of(const std::filesystem::path& file);
 
 // Fails with conflict and the reason `mismatch` if the key was made for other constraints, and with

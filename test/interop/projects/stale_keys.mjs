@@ -15,7 +15,7 @@ const OTHER_FEE = source("").replace("amount - fee", "amount - 2 * fee");
 const inputs = { amount: 10, fee: 0, flag: 1 };
 
 async function checkPlainFiles() {
-  const folder = new Project("plain", { "input.json": inputs });
+  const folder = new Project("plain/pay", { "input.json": inputs });
   const compile = (text) => compileTextInto(folder.root, "pay", text, "--O1");
   const { wasm, r1cs } = compile(source(""));
   folder.ok("groth16", "setup", r1cs, "development.zkey");
@@ -40,11 +40,12 @@ async function checkPlainFiles() {
   await assertRefused(keys);
   folder.refuses(/the key is stale/, "export", "--for", "web", "groth16_0.zkey", wasm);
   folder.ok("wtns", "calculate", wasm, "input.json", "pay.wtns");
-  folder.write({ "pay_final.zkey": readFileSync(folder.path("groth16_0.zkey")) });
-  folder.refuses(/the key is stale/, "groth16", "prove", "pay_final.zkey", "pay.wtns");
-  await withEachProver(({ groth16 }) =>
-    assert.rejects(groth16.prove(folder.path("pay_final.zkey"), folder.path("pay.wtns")), /the key is stale/),
-  );
+  for (const name of ["pay_final.zkey", "pay.groth16.zkey", "groth16_pkey.zkey"]) {
+    folder.write({ [name]: readFileSync(folder.path("groth16_0.zkey")) });
+    folder.refuses(/the key is stale/, "groth16", "prove", name, "pay.wtns");
+    folder.refuses(/the key is stale/, "zkey", "export", "solidityverifier", name);
+    await withEachProver(({ groth16 }) => assert.rejects(groth16.prove(folder.path(name), folder.path("pay.wtns")), /the key is stale/));
+  }
   // A key of Groth16 from a ceremony does not show its linear constraints.
   compile(OTHER_FEE);
   await assertRefused(keys.filter(([, zkey]) => !zkey.startsWith("groth16")));
@@ -87,8 +88,9 @@ function checkEditBeforeNaming() {
   project.ok("ceremony", "init", "ceremony", "pay", "--ptau", powersOfTau(6), "--trust-ptau");
   project.ok("zkey", "contribute", "ceremony/public/pay_0000.zkey", "ceremony/public/pay_final.zkey", "-e=text");
   project.ok("export", "--for", "web", "ceremony/public/pay_final.zkey");
-  project.write({ "circuits/pay.circom": OTHER_FEE });
+  project.write({ "circuits/pay.circom": OTHER_FEE, "input.json": inputs });
   project.ok("build");
+  project.refuses(/is stale/, "groth16", "fullprove", "input.json", "pay", "pay_final.web.zkey");
   for (const table of ["pay", "renamed"]) {
     name("pay_final.web.zkey", table);
     project.refuses(/is stale/, "build");
@@ -100,11 +102,13 @@ function checkEditBeforeNaming() {
 
   rmSync(project.path("zkp.lock"));
   name("pay_final.web.zkey");
-  assert.match(project.ok("build"), /has not seen its setup\. Confirm it once with `zkp zkey verify pay/);
+  for (let run = 0; run < 2; ++run) assert.match(project.ok("build"), /has not seen its setup\. Confirm it with `zkp zkey verify pay/);
+  project.refuses(/has not seen its setup/, "build", "--locked");
   project.write({ "circuits/pay.circom": source("") });
   project.refuses(/is stale/, "build");
   project.ok("zkey", "verify", "pay", powersOfTau(6), "ceremony/public/pay_final.zkey");
-  project.ok("build");
+  assert.doesNotMatch(project.ok("build"), /warning/);
+  project.ok("build", "--locked");
 }
 
 export async function checkStaleKeys() {

@@ -237,6 +237,7 @@ base::Status complete_files(CircuitOptions& options, const cli::Environment& env
     ZKP_TRY(const project::ProjectCircuit* circuit, manifest->circuit_named(options.name));
     ZKP_CHECK(build_alone(*manifest, *circuit,
                           options.zkey.empty() ? Needed::key : Needed::constraints, environment));
+    if (!options.zkey.empty()) ZKP_CHECK(refuse_by_lock(*circuit, options.zkey, environment));
     const project::BuiltFiles& built = circuit->built;
     for (const auto& [option, path] : {std::pair(&options.wasm, built.wasm),
                                        {&options.zkey, circuit->key()},

@@ -40,15 +40,12 @@ base::Result<WebFiles> choose_web_files(const std::vector<std::string>& paths,
   return files;
 }
 
-base::Status check_fits_program(const WebFiles& files, base::ByteView zkey, const UserFile& wasm,
-                                const prover::Job& job) {
+base::Status check_fits_program(const WebFiles& files, base::ByteView zkey, const UserFile& wasm) {
   namespace engine = prover::engine;
   ZKP_TRY_FILE(const auto key, files.zkey,
                engine::load_key(zkey, 0, {}, engine::PointCheck::skipped));
   ZKP_TRY_FILE(const auto program, files.wasm, read_program(wasm));
-  ZKP_CHECK(about_file(files.wasm, engine::check_one_circuit(*key, *program)));
-  const auto r1cs = engine::find_r1cs_of(files.wasm);
-  return r1cs ? about_file(files.zkey, engine::refuse_stale_key(zkey, *r1cs, job)) : base::Status();
+  return about_file(files.wasm, engine::check_one_circuit(*key, *program));
 }
 
 }  // namespace
@@ -61,8 +58,11 @@ base::Status export_for_web(const std::vector<std::string>& paths,
   std::optional<UserFile> wasm;
   if (!files.wasm.empty()) {
     ZKP_TRY(wasm, UserFile::open(files.wasm, Kind::wasm));
-    ZKP_CHECK(check_fits_program(files, zkey.bytes(), *wasm, logging_job(environment)));
+    ZKP_CHECK(check_fits_program(files, zkey.bytes(), *wasm));
   }
+  if (const auto r1cs = prover::engine::find_r1cs_of(files.wasm.empty() ? files.zkey : files.wasm))
+    ZKP_CHECK(about_file(files.zkey, prover::engine::refuse_stale_key(zkey.bytes(), *r1cs,
+                                                                      logging_job(environment))));
   ZKP_TRY_FILE(const base::Bytes compact, files.zkey,
                tools_of_file(zkey.bytes()).write_compact_key(zkey.bytes()));
   warn_of(files.zkey, flaws_of(files.zkey, {.zkey = zkey.bytes()}));

@@ -105,7 +105,7 @@ base::Result<std::string> check_built_circuit(const project::ProjectCircuit& cir
                     circuit.name)};
   }
   if (report->has_timed_out)
-    return fmt::format("a build has no time for the whole check. Run {}", command);
+    return fmt::format("the time for its check has run out. Run {} with a --time-limit", command);
   if (others == 0) return std::string();
   return fmt::format("the check has {} open finding{}, which {} shows", others,
                      others == 1 ? "" : "s", command);

@@ -28,7 +28,9 @@ base::Result<project::LockFile> read_lock_of(const project::Manifest& manifest) 
   auto circuits = document.ok() ? project::read_lock(*document) : document.error();
   if (circuits.ok()) return circuits;
   base::Error error = std::move(circuits).error();
-  error.details.push_back({"", "Restore the file, or remove it so that a build writes a new one"});
+  error.details.push_back({"",
+                           "Repair or restore the file. After a conflict in git, take either side, "
+                           "but keep the lines of [setups] from both, and run `zkp build`"});
   return error;
 }
 
@@ -192,23 +194,30 @@ base::Status ProjectBuilder::provide_key(const ProjectCircuit& circuit, const Lo
 base::Status ProjectBuilder::compare_setup(const ProjectCircuit& circuit, const SetupOfKey& now) {
   const std::string command =
       fmt::format("`zkp zkey verify {} POWERS.ptau {}`", circuit.name, circuit.own_key.string());
-  if (!locked_.setups.contains(now.setup)) {
-    if (lock_use_ == LockUse::compare)
-      return lock_differs(manifest_, circuit.name, {"its key is new"});
-    const std::string beside = constraints_beside_key(circuit, environment_);
-    if (beside.empty()) {
-      cli::warn({circuit.own_key.string(),
-                 "the key does not show all its constraints, and the project has not seen its "
-                 "setup. Confirm it once with " +
-                     command});
-    }
-    ZKP_CHECK(note_setup({now.setup, beside.empty() ? now.constraints : beside}));
+  if (!locked_.setups.contains(now.setup) && lock_use_ != LockUse::compare)
+    ZKP_CHECK(note_setup({now.setup, guess_constraints(circuit, now, environment_)}));
+  const auto known = locked_.setups.find(now.setup);
+  if (known != locked_.setups.end() && known->second == now.constraints) return {};
+  if (contradicts_lock(now)) {
+    base::Error stale = stale_key_of(circuit);
+    stale.details.push_back({"", "This is what zkp.lock knows of the key. If it is wrong, " +
+                                     command + " corrects it"});
+    return stale;
   }
-  if (locked_.setups.at(now.setup) == now.constraints) return {};
-  base::Error stale = stale_key_of(circuit);
-  stale.details.push_back(
-      {"", "This is what zkp.lock knows of the key. If it is wrong, " + command + " corrects it"});
-  return stale;
+  const std::string doubt =
+      "the key does not show all its constraints, and the project has not seen its setup. Confirm "
+      "it with " +
+      command;
+  if (lock_use_ == LockUse::compare)
+    return base::Error{base::ErrorCode::failed_precondition,
+                       circuit.own_key.string() + ": " + doubt};
+  cli::warn({circuit.own_key.string(), doubt});
+  return {};
+}
+
+bool ProjectBuilder::contradicts_lock(const SetupOfKey& now) const {
+  const auto known = locked_.setups.find(now.setup);
+  return known != locked_.setups.end() && !known->second.ends_with(now.constraints);
 }
 
 base::Status ProjectBuilder::note_setup(const SetupOfKey& setup) {
@@ -279,8 +288,11 @@ base::Status ProjectBuilder::build(const ProjectCircuit& circuit) {
       cli::warn({circuit.name,
                  "the public signals have changed, so update all that read them: " + moves});
   }
-  ZKP_CHECK(check_constraints(circuit, made));
-  ZKP_CHECK(provide_key(circuit, made));
+  base::Status has_key = check_constraints(circuit, made);
+  if (has_key.ok()) has_key = provide_key(circuit, made);
+  if (!has_key.ok() && !environment_.stop.stop_requested())
+    ZKP_CHECK(remove_derived_files(circuit));
+  ZKP_CHECK(has_key);
   ZKP_CHECK(write_verifiers(circuit, made));
   ZKP_CHECK(folder_.save());
   return lock_use_ == LockUse::update ? update_lock(circuit.name, std::move(made)) : base::Status();

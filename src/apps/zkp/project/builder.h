@@ -26,6 +26,8 @@ class ProjectBuilder {
   base::Status build(const project::ProjectCircuit& circuit);
   // Notes in the lock file that the key's setup was for these constraints.
   base::Status note_setup(const SetupOfKey& setup);
+  // Returns whether the lock file has other constraints for that setup.
+  [[nodiscard]] bool contradicts_lock(const SetupOfKey& now) const;
 
  private:
   ProjectBuilder(const project::Manifest& manifest, const cli::Environment& environment,

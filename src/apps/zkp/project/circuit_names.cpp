@@ -46,6 +46,22 @@ base::Status note_setup(const std::filesystem::path& zkey, base::ByteView r1cs,
   return builder.note_setup(setup);
 }
 
+base::Status refuse_by_lock(const project::ProjectCircuit& circuit,
+                            const std::filesystem::path& zkey,
+                            const cli::Environment& environment) {
+  if (std::error_code missing; !is_regular_file(zkey, missing)) return {};
+  ZKP_TRY(const auto r1cs, R1csFile::open(circuit.built.r1cs.string()));
+  ZKP_TRY(const auto setup, SetupOfKey::of(zkey, r1cs.bytes()));
+  ZKP_TRY(const auto manifest, find_project());
+  ZKP_TRY(const ProjectBuilder builder, ProjectBuilder::begin(manifest, environment));
+  if (!builder.contradicts_lock(setup)) return {};
+  return base::Error{base::ErrorCode::conflict,
+                     zkey.string() +
+                         " is stale: zkp.lock says that it was made for other constraints than " +
+                         circuit.name + " has now",
+                     base::Reason::mismatch, base::Subject::zkey};
+}
+
 base::Result<project::Manifest> find_project() {
   ZKP_TRY(auto manifest, project::Manifest::find());
   if (manifest) return *std::move(manifest);

@@ -26,6 +26,10 @@ base::Status resolve_name(std::string& argument, std::filesystem::path project::
 base::Status note_setup(const std::filesystem::path& zkey, base::ByteView r1cs,
                         const cli::Environment& environment);
 
+// Fails if the project's lock file knows that this key was made for other constraints than the circuit's.
+base::Status refuse_by_lock(const project::ProjectCircuit& circuit,
+                            const std::filesystem::path& zkey, const cli::Environment& environment);
+
 // Fails with not_found if there is no project.
 base::Result<project::Manifest> find_project();
 

@@ -14,14 +14,14 @@ struct SetupOfKey {
 };
 
 // Fails unless the key can be for the circuit's constraints. Returns both digests of SetupOfKey in a
-// row, or an empty text if the key itself shows all its constraints.
+// row, or an empty text unless the key is the result of a ceremony for Groth16.
 base::Result<std::string> check_named_key(const project::ProjectCircuit& circuit,
                                           const cli::Environment& environment);
 
-// Returns the digest of the constraints that lie beside the key, as they do in the folder of a
-// ceremony. Returns an empty text if there are none, or if they do not fit the key.
-std::string constraints_beside_key(const project::ProjectCircuit& circuit,
-                                   const cli::Environment& environment);
+// Returns the entry of LockFile::setups for a key that the project sees for the first time. Only the
+// folder of a ceremony confirms it, because any other .r1cs beside the key may have been compiled later.
+std::string guess_constraints(const project::ProjectCircuit& circuit, const SetupOfKey& now,
+                              const cli::Environment& environment);
 
 base::Error stale_key_of(const project::ProjectCircuit& circuit);
 

@@ -219,6 +219,7 @@ base::Status full_prove_by_name_or_paths(FullProveArguments arguments,
     if (arguments.command->count("proof") > 0) arguments.public_signals = arguments.proof;
     arguments.proof = arguments.zkey;
   } else if (has_other_key) {
+    ZKP_CHECK(refuse_by_lock(*circuit, arguments.zkey, environment));
     return full_prove(arguments, environment);
   }
   arguments.zkey = circuit->key().string();

@@ -8,6 +8,7 @@
 #include "apps/zkp/shared/files_to_verify.h"
 #include "apps/zkp/shared/key_warnings.h"
 #include "apps/zkp/shared/named_signals.h"
+#include "prover/engine/stale_key.h"
 #include "prover/engine/systems.h"
 #include "prover/tools/chains/solidity_call.h"
 #include "prover/tools/solidity/contract.h"
@@ -84,6 +85,10 @@ base::Status export_solidity_verifier(ExportArguments arguments,
   ZKP_TRY(const auto flaws,
           require_safe_key(arguments.zkey, key.evidence(), prover::systems::KeyUse::verifier,
                            arguments.allow_insecure_setup));
+  if (const auto r1cs = engine::find_r1cs_of(arguments.zkey); r1cs && key.zkey && !circuit) {
+    const prover::Job job{environment.kernels, environment.random, environment.stop};
+    ZKP_CHECK(about_file(arguments.zkey, engine::refuse_stale_key(key.zkey->bytes(), *r1cs, job)));
+  }
   statement::PublicNames names;
   if (!arguments.sym.empty()) {
     ZKP_TRY(names,

@@ -65,7 +65,7 @@ async function findR1cs(neighbour: string): ReturnType<Required<Host>["findR1cs"
   const folder = dirname(neighbour);
   const stems = [
     name,
-    ...(kind === ".zkey" ? [name.replace(/_(final|\d{4})$/, "")] : []),
+    ...(kind === ".zkey" ? [/[_.]pkey$/.test(name) ? basename(folder) : name.replace(/[_.](final|groth16|plonk|\d{4})$/, "")] : []),
     ...(folder.endsWith("_js") ? [`../${name}`] : []),
   ];
   for (const stem of stems) {

@@ -148,6 +148,7 @@ class KeyComparison {
   }
 
   // The last rows of A bind the public signals: row constraint_count + i contains 1 * wire i.
+  // Both sums are the fingerprint divided by R, which saves converting each coefficient.
   base::Result<Fr> sum_of_r1cs(const circom::R1csLayout& r1cs,
                                const MatrixFingerprint& fingerprint) const {
     Fr sum = Fr::zero();
@@ -155,6 +156,7 @@ class KeyComparison {
       sum +=
           fingerprint.weight(0, std::uint64_t{r1cs.constraint_count} + i) * fingerprint.weight(i);
     }
+    sum = sum * kOneOverR;
     circom::R1csRows rows(r1cs);
     const base::ByteView all_rows = rows.rest();
     base::ByteView read = all_rows;
@@ -162,9 +164,9 @@ class KeyComparison {
       for (const std::uint32_t matrix : {0U, 1U}) {
         Fr row_sum = Fr::zero();
         ZKP_CHECK(rows.next([&](const circom::R1csTerm& term) {
-          row_sum += Fr::from_standard(term.coefficient) * fingerprint.weight(term.wire);
+          row_sum += Fr{term.coefficient} * fingerprint.weight(term.wire);
         }));
-        sum += row_sum * fingerprint.weight(matrix, row);
+        if (!row_sum.is_zero()) sum += row_sum * fingerprint.weight(matrix, row);
       }
       ZKP_CHECK(rows.next([](const circom::R1csTerm&) {}));  // The row of C is skipped.
       if (read.size() - rows.rest().size() < StoredKey::kPieceBytes) continue;
@@ -178,12 +180,18 @@ class KeyComparison {
   }
 
   base::Result<Fr> sum_of_zkey(const MatrixFingerprint& fingerprint) const {
-    Fr sum = Fr::zero();
+    Fr sum = Fr::zero(), row_sum = Fr::zero();
+    KeyTerm last{};  // Neighbours in one row share the multiplication by its weight.
+    const auto end_row = [&] {
+      sum += std::exchange(row_sum, Fr::zero()) * fingerprint.weight(last.matrix, last.row);
+    };
     ZKP_CHECK(for_each_term([&](const KeyTerm& term) {
-      sum += coefficient_of(term) * fingerprint.weight(term.matrix, term.row) *
-             fingerprint.weight(term.wire);
+      if (term.row != last.row || term.matrix != last.matrix) end_row();
+      row_sum += coefficient_of(term) * fingerprint.weight(term.wire);
+      last = term;
     }));
-    return sum * kOneOverR;
+    end_row();
+    return sum * kOneOverR * kOneOverR;
   }
 
   // The file stores coefficient * R^2 with R = 2^256. Read as a Montgomery form, this is the
