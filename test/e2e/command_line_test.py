@@ -86,7 +86,7 @@ def test_a_mistyped_circuit_gets_a_suggestion(zkp):
     [
         ("prof", "Did you mean proof?"),
         ("help proof sumbit", "Did you mean submit?"),
-        *((name, f"Did you mean groth16 {name}?") for name in ("prove", "setup", "fullprove")),
+        *((name, f"Did you mean groth16 {name}?") for name in ("setup", "fullprove")),
         ("groth16 prove --threads 0", "--threads: want a number from 1 to 1024, got '0'"),
         ("completion csh", "shell: want one of bash, zsh, fish, got 'csh'"),
         ("proof submit test --inputs a --inputs b", "--inputs can be given only once"),

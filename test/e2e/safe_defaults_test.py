@@ -182,6 +182,9 @@ def test_a_trial_finds_other_linear_constraints(net: Network) -> None:
     def add(name: str, *options: str) -> subprocess.CompletedProcess[str]:
         return net.zkp("circuit", "add", name, "--wasm", "pay1_js/pay1.wasm", "--zkey", "pay.zkey", *options)
 
+    assert "made for other constraints" in add("marked", "--r1cs", "pay2.r1cs").stderr
+    # The key of a ceremony has no hash of its constraints.
+    (net.folder / "pay.zkey").write_bytes((net.folder / "pay.zkey").read_bytes().replace(b"zkp r1cs", bytes(8)))
     assert add("right", "--r1cs", "pay1.r1cs", "--inputs", "in.json").returncode == 0
     assert "breaks the .r1cs" in add("example", "--r1cs", "pay2.r1cs", "--inputs", "in.json").stderr
     assert net.api.get("/api/v1/circuits/example")["status"] == "rejected"

@@ -70,7 +70,7 @@ export class Project {
   }
 }
 
-export const hasWasm = existsSync(join(top, "clients/js/dist/zkp-wasm.js"));
+export const hasWasm = !existsSync(join(top, "clients/js/dist/wasm.missing"));
 if (!hasWasm) skip("projects and compact keys with WebAssembly");
 
 let places;

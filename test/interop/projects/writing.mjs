@@ -84,6 +84,7 @@ export async function checkWriting() {
     await assertStarts(project);
     assert.equal(project.run("build").stderr, "");
     assert.match(project.ok("verify", "factors"), /OK/);
+    project.refuses(/For files, use `zkp groth16 prove`/, "prove", "key.zkey", "witness.wtns");
     assert.ok(!existsSync(project.path("shell")));
   });
 

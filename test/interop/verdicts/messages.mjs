@@ -113,7 +113,7 @@ async function checkOtherCompilations() {
     compileText("sum", source, "--prime", prime);
     const lines = [];
     await snarkjs.r1cs.info(file("sum.r1cs"), { info: (line) => lines.push(`${line}\n`) });
-    assert.equal(zkpOk("r1cs", "info", file("sum.r1cs")), lines.join(""));
+    assert.equal(zkpOk("r1cs", "info", file("sum.r1cs")), `${lines.join("")}Public signals: c\n`);
     await snarkjs.wtns.calculate({ a: 0 }, file("sum_js/sum.wasm"), file("sum.wtns"));
     zkpOk("wtns", "export", "json", file("sum.wtns"), file("sum.json"));
     assert.deepEqual(readJson("sum.json").map(BigInt), await snarkjs.wtns.exportJson(file("sum.wtns")));

@@ -227,6 +227,12 @@ base::Status full_prove_by_name_or_paths(FullProveArguments arguments,
 }
 
 base::Status prove_in_project(FullProveArguments arguments, const cli::Environment& environment) {
+  if (!project::is_circuit_name(arguments.files.wasm)) {
+    return base::Error{
+        base::ErrorCode::invalid_argument,
+        "want the name of a project's circuit. For files, use `zkp groth16 prove` or `fullprove`",
+        base::Reason::wrong_arguments};
+  }
   ZKP_TRY(const auto manifest, find_project());
   ZKP_TRY(const project::ProjectCircuit* circuit, manifest.circuit_named(arguments.files.wasm));
   ZKP_CHECK(build_alone(manifest, *circuit, Needed::key, environment));
