@@ -768,7 +768,8 @@ paths:
                   type: string
                   description: >-
                     circom's .sym file, with the names of the inputs and the public signals. Only its first 256 MiB are
-                    read, because circom writes these at the beginning. The names of the inputs from an earlier registration are not replaced
+                    read, because circom writes these at the beginning. The names of the inputs from an earlier
+                    registration are not replaced
                 input: {type: string, description: "Example inputs (circom's input.json) for the trial proof"}
                 reference:
                   type: array
@@ -1882,7 +1883,8 @@ components:
             public_signals: {type: array, items: {type: string}}
             named_signals:
               description: >-
-                The same values by their names, such as root or path[2]. Only if the circuit was registered with its .sym
+                The same values by their names, such as root or path[2]. Only if the circuit was registered with its
+                .sym
               type: object
               additionalProperties: {type: string}
             answer:

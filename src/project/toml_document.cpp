@@ -50,7 +50,7 @@ const nlohmann::json& TomlTable::value(const std::string& key) const {
 
 std::string TomlTable::text(const std::string& key, std::string usual) const {
   const nlohmann::json& found = value(key);
-  if (found.is_string() && found != "") return found.get<std::string>();
+  if (found.is_string() && !found.get<std::string>().empty()) return found.get<std::string>();
   if (!found.is_null()) fail(key, "want a text in quotes, which is not empty");
   return usual;
 }
