@@ -75,7 +75,7 @@ export async function openPage(browser, site, before = () => {}) {
 export const attempt = (browser, circuit) =>
   browser.run(
     ({ system = "groth16", inputs, wasm, zkey }) =>
-      globalThis.zkp[system].fullProve(inputs, wasm, zkey).catch(({ code, message }) => ({ code, message })),
+      globalThis.zkp[system].fullProve(inputs, wasm, zkey).catch(({ code, reason, message }) => ({ code, reason, message })),
     circuit,
   );
 

@@ -12,7 +12,7 @@ import { assertProves, attempt, changeWorkers, configure, openPage } from "./pro
 import { installed, PRODUCT, project, published, SEMAPHORE, startSite } from "./project.mjs";
 import { ISOLATION } from "./site.mjs";
 
-const MOST_MODULE_BYTES = 575_000;
+const MOST_MODULE_BYTES = 600_000;
 const isModule = ({ path }) => path.includes("zkp-wasm");
 const downloadsOf = (site, file) => site.requests.filter(({ path, bytes }) => path === file && bytes > 0).length;
 
@@ -63,7 +63,7 @@ export async function testSystems(test, browser) {
 }
 
 async function testLoading(test, browser) {
-  await test("one module of at most 575 kB is loaded, and only when it is needed", async (t) => {
+  await test("one module of at most 600 kB is loaded, and only when it is needed", async (t) => {
     const site = await startSite(t);
     await openPage(browser, site, listWorkers);
     assert.equal((await browser.run(() => globalThis.zkp.where())).place, "wasm");

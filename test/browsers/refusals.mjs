@@ -57,10 +57,10 @@ async function testFiles(test, browser) {
       site.handlers.set(circuit.zkey.url, serve(bytes));
       await openPage(browser, site);
       if (bytes === key) await assertProves(browser, circuit);
-      else await assertRefused(browser, circuit, "invalid_argument", /product\.web\.zkey is damaged, or is another file/);
+      else assert.equal((await attempt(browser, circuit)).reason, "damaged_file");
     }
     const wasm = { ...circuit.wasm, sha256: circuit.zkey.sha256 };
-    await assertRefused(browser, { ...circuit, wasm }, "invalid_argument", /product\.wasm is damaged, or is another file/);
+    await assertRefused(browser, { ...circuit, wasm }, undefined, /product\.wasm is damaged, or is another file/);
     site.put("/damaged.zkey", key.with(-50, key.at(-50) ^ 1));
     await assertRefused(browser, { ...PRODUCT, zkey: "/damaged.zkey" }, undefined, /damaged\.zkey.*checksum/);
   });

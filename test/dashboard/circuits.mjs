@@ -21,6 +21,8 @@ export async function testCircuits(inPage) {
     await shows(page, "#head .badge", "completed");
     const { result } = await api("GET", `/api/v1/proof/${page.url().split("/").at(-1)}`);
     assert.deepEqual(result.public_signals, ["6", "1"]);
+    const named = await page.waitForSelector('[data-key="Public signals"]');
+    assert.match(await named.evaluate((part) => part.textContent), /sum6.*choice1/);
   });
   await inPage("input.json fills the form, also with numbers that JavaScript would round", async ({ page }) => {
     await open(page, `${url}/#/circuits/vote`, "vote");

@@ -1,7 +1,7 @@
 """All files of this folder share one cluster."""
 
 import pytest
-from drivers import COMMANDS, COUNT, INPUTS, PRODUCT, WITNESS, Driver
+from drivers import COMMANDS, COUNT, DATA, INPUTS, PRODUCT, WITNESS, Driver
 from faulty_proxy import FaultyProxy
 from harness import Cluster, program, run
 
@@ -12,6 +12,7 @@ def api():
         api = cluster.up()
         for name, files in (("product", PRODUCT), ("count", COUNT)):
             command = ["circuit", "add", name, "--wasm", files["wasm"], "--zkey", files["zkey"]]
+            command += ["--sym", DATA / "product.sym"] if name == "product" else []
             run(program("zkp"), *command, settings={"ZKP_URL": api.url, "ZKP_API_KEY": api.key})
         yield api
 

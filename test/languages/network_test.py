@@ -32,6 +32,7 @@ def test_snarkjs_accepts_the_proofs(drive, api):
     results = [answer["results"][0] for answer in answers]
     for result in results:
         assert (result["circuit"], result["public_signals"]) == ("product@1", ["178"])
+        assert result["named_signals"] == {"z": "178"}
         assert api.get(f"/api/v1/proof/{result['task_id']}")["result"]["proof"] == result["proof"]
     assert snarkjs_accepts(drive.result("key", circuit="product@1"), results)
 

@@ -71,7 +71,8 @@ export async function checkVerdicts(places, nowhere) {
       const calculate = async () => {
         for (const call of calls) results.push(await witnessOf(zkp, ...call).catch(essenceOf));
       };
-      await printed("log", async () => results.push(await printed("warn", calculate)));
+      const isOfInputs = (warning) => !warning.includes("The time of the witness program"); // Only a prover can make that uniform.
+      await printed("log", async () => results.push((await printed("warn", calculate)).filter(isOfInputs)));
       return results;
     };
     const expected = await nowhere.use(resultsOf);

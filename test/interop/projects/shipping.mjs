@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert";
 import { readdirSync, readFileSync, renameSync } from "node:fs";
 import { stripTypeScriptTypes } from "node:module";
 import * as client from "../../../clients/js/dist/node.js";
-import { sha256 } from "../../harness/files.mjs";
+import { sha256, testdata } from "../../harness/files.mjs";
 import { Api, withDev } from "../../harness/network.mjs";
 import { assertSnarkjsAccepts } from "../../harness/programs.mjs";
 import { compile, deploy, optimized, plain } from "../evm.mjs";
@@ -118,6 +118,13 @@ export async function checkShipping() {
   });
   await check("the contract implements an interface, and its deployed code has the key", () => checkContract(project));
   await check("a compact key proves everywhere, and a pinned file cannot be exchanged", () => checkWebFiles(project));
+  await check("a compact key for BLS12-381 proves too", async () => {
+    const [zkey, wasm, key] = ["product.zkey", "product.wasm", "verification_key.json"].map((name) => testdata(name, "bls12381"));
+    project.ok("export", "--for", "web", zkey);
+    await withEachProver(async ({ groth16 }) =>
+      assertSnarkjsAccepts(await groth16.fullProve({ x: 5, y: 7 }, wasm, project.path("product.web.zkey")), key),
+    );
+  });
   await check("a network names the signals, and a version that moves them needs --force", () =>
     withDev(file("network"), (url) => checkVersions(project, url)),
   );

@@ -82,10 +82,12 @@ TEST_P(OldVersion, PublicInputsAreKnown) {
 }
 
 TEST_P(OldVersion, EachLoggedNumberIsALine) {
-  std::vector<std::string> lines;
-  const auto log = [&](std::string_view line) { lines.emplace_back(line); };
-  ASSERT_TRUE(calculate(program_, parse(kGood), {.log = log}).ok());
-  EXPECT_THAT(lines, ElementsAre("7"));
+  check_interpreted_and_unrolled(program_, kGood, [&] {
+    std::vector<std::string> lines;
+    const auto log = [&](std::string_view line) { lines.emplace_back(line); };
+    ASSERT_TRUE(calculate(program_, parse(kGood), {.log = log}).ok());
+    EXPECT_THAT(lines, ElementsAre("7"));
+  });
 }
 
 // Unlike circom 2.0.3, circom 2.0.0 makes programs that lack getInputSize.

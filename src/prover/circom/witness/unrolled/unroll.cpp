@@ -464,6 +464,12 @@ class Unroller {
       ++next_;
       return log_text(function, read_register(i.to + 1));
     }
+    // The function copies a number for the log. Early versions copy only its limbs, and a symbol has none.
+    if (calls(after, Import::show_shared_memory) &&
+        code_.functions[function].type.parameters == 1) {
+      ++next_;
+      return log_number(read_register(i.to + 1));
+    }
     if (code_.functions[function].prepares_message || calls(after, Import::print_error_message))
       return {};
     const std::size_t first = frames_.back().registers + i.to;
