@@ -81,6 +81,29 @@ def test_a_fork_without_pythons_hooks_and_with_the_users_session(script):
     assert printed == "[0, 0, 0, 0] [4, 4]"
 
 
+def test_idle_threads_do_not_harm_the_threads_of_such_a_child(script):
+    printed = script("""
+        import ctypes, os, signal, threading, zkp_network
+        all_run = threading.Barrier(17)
+        for _ in range(16):
+            zkp_network._threads.start(all_run.wait)
+        all_run.wait()
+        while len(zkp_network._threads._idle.get()) < 16:
+            os.sched_yield()
+        if ctypes.PyDLL(None).fork() == 0:
+            signal.alarm(120)
+            locks = [threading.Lock() for _ in range(2000)]
+            for lock in locks:
+                lock.acquire()
+                thread = threading.Thread(target=lock.acquire)
+                thread.start()
+                lock.release()
+                thread.join()
+            os._exit(0)
+        print(os.wait()[1])""")
+    assert printed == "0"
+
+
 def test_celery(script, settings, tmp_path):
     (tmp_path / "queue").mkdir()
     (tmp_path / "tasks.py").write_text(f"""if True:

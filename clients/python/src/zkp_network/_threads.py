@@ -1,17 +1,45 @@
 """Threads of the operating system, also where gevent or eventlet has turned those of the module `threading` into greenlets."""
 
 import _thread
+import contextlib
+import io
+import os
 import sys
 import time
-from _queue import SimpleQueue  # gevent replaces the class of this name in the module `queue`.
 from collections.abc import Callable
 from typing import Any
 
 from ._forks import PerProcess
 
+
+class _Mailbox:
+    """Passes tasks to one thread, which waits at a pipe.
+
+    Python notes a thread that waits at a lock or a queue in a list that points into the thread's stack. After a fork without
+    Python's hooks, new threads would reuse that stack and break the list. Neither gevent nor eventlet patches FileIO.
+    """
+
+    def __init__(self) -> None:
+        reading, writing = os.pipe()
+        self._reader, self._writer = io.FileIO(reading, "r"), io.FileIO(writing, "w")
+        self._tasks: list[Callable[[], None]] = []
+
+    def put(self, task: Callable[[], None]) -> None:
+        self._tasks.append(task)
+        self._writer.write(b".")
+
+    def get(self) -> Callable[[], None]:
+        self._reader.read(1)
+        return self._tasks.pop()
+
+    def close(self) -> None:
+        self._reader.close()
+        self._writer.close()
+
+
 _MAX_IDLE_THREADS = 16
-# Each idle thread waits at one of these queues. Threads are used again, because a short proof takes a tenth longer in a new one.
-_idle: PerProcess[list[SimpleQueue[Callable[[], None]]]] = PerProcess(list)
+# Threads are used again, because a short proof takes a tenth longer in a new one.
+_idle: PerProcess[list[_Mailbox]] = PerProcess(list)
 
 
 def _unpatched(name: str) -> Any:
@@ -68,20 +96,19 @@ class Signal:
 def start(task: Callable[[], None]) -> None:
     """Runs a task, which must not raise, at once in a daemon thread. If Python starts none during its exit, the caller runs it."""
     try:
-        tasks = _idle.get().pop()
+        mailbox = _idle.get().pop()
     except IndexError:
-        tasks = SimpleQueue()
         try:
-            _unpatched("start_new_thread")(_serve, (tasks,))
+            _unpatched("start_new_thread")(_serve, ([task],))
         except PythonFinalizationError:
             task()
-            return
-    tasks.put(task)
+    else:
+        mailbox.put(task)
 
 
-def _serve(tasks: SimpleQueue[Callable[[], None]]) -> None:
-    while True:
-        tasks.get()()
-        if len(_idle.get()) >= _MAX_IDLE_THREADS:
-            return
-        _idle.get().append(tasks)
+def _serve(first: list[Callable[[], None]]) -> None:
+    first.pop()()  # A thread keeps its arguments, which must not keep a circuit alive.
+    with contextlib.suppress(OSError), contextlib.closing(_Mailbox()) as mailbox:  # Without descriptors, the thread ends.
+        while len(_idle.get()) < _MAX_IDLE_THREADS:
+            _idle.get().append(mailbox)
+            mailbox.get()()
