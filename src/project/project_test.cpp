@@ -62,6 +62,7 @@ TEST(Manifest, ErrorsNameTheLineAndTheKey) {
            {"\n[circuits.a", "zkp.toml:2: "},
            {"[circuits.a]\nsorce = 'x'",
             "zkp.toml:2: sorce: there is no such key here. Did you mean source?"},
+           {"[circuits.a]\nclé = 1", "zkp.toml:2: "},
            {"[circuits.a]\nsource = 1", "zkp.toml:2: source: want a text"},
            {"[circuits.a]\nsource = \"circuits\\test.circom\"",
             "zkp.toml:2: source: write the slashes"},
