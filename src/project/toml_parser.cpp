@@ -13,7 +13,8 @@
 #pragma push_macro("NDEBUG")
 #undef NDEBUG
 #define TOML_ASSERT(condition) static_assert(true)
-// Its test for spaces takes letters such as é for unreachable, and means that they are none.
+// The library's test for whitespace runs into "unreachable" code for letters such as é. It must
+// return false there.
 // clang-format off
 #if __has_include(<toml++/impl/preprocessor.hpp>)
 #include <toml++/impl/preprocessor.hpp>

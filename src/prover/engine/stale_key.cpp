@@ -19,8 +19,9 @@ std::optional<std::filesystem::path> find_r1cs_of(const std::filesystem::path& f
   std::vector<std::string> stems = {name};
   if (folder.ends_with("_js")) stems.push_back("../" + name);
   if (plain.extension() == ".zkey" && last != name) {
-    const bool is_count =
-        last.size() == 4 && last.find_first_not_of("0123456789") == std::string::npos;
+    // The leading zero tells a count of contributions from a parameter, as in sha256_1024.zkey.
+    const bool is_count = last.size() == 4 && last[0] == '0' &&
+                          last.find_first_not_of("0123456789") == std::string::npos;
     if (is_count || last == "final" || last == "groth16" || last == "plonk")
       stems.push_back(name.substr(0, name.size() - last.size() - 1));
     if (last == "pkey") stems.push_back(folder);

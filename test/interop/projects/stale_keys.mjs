@@ -46,6 +46,10 @@ async function checkPlainFiles() {
     folder.refuses(/the key is stale/, "zkey", "export", "solidityverifier", name);
     await withEachProver(({ groth16 }) => assert.rejects(groth16.prove(folder.path(name), folder.path("pay.wtns")), /the key is stale/));
   }
+  const unrelated = "pay_1024.zkey"; // Its number is a parameter of another circuit, so pay.r1cs says nothing about it.
+  folder.write({ [unrelated]: readFileSync(folder.path("groth16_0.zkey")) });
+  folder.ok("groth16", "prove", unrelated, "pay.wtns");
+  await withEachProver(({ groth16 }) => groth16.prove(folder.path(unrelated), folder.path("pay.wtns")));
   // A key of Groth16 from a ceremony does not show its linear constraints.
   compile(OTHER_FEE);
   await assertRefused(keys.filter(([, zkey]) => !zkey.startsWith("groth16")));

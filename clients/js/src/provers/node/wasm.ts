@@ -65,7 +65,7 @@ async function findR1cs(neighbour: string): ReturnType<Required<Host>["findR1cs"
   const folder = dirname(neighbour);
   const stems = [
     name,
-    ...(kind === ".zkey" ? [/[_.]pkey$/.test(name) ? basename(folder) : name.replace(/[_.](final|groth16|plonk|\d{4})$/, "")] : []),
+    ...(kind === ".zkey" ? [/[_.]pkey$/.test(name) ? basename(folder) : name.replace(/[_.](final|groth16|plonk|0\d{3})$/, "")] : []),
     ...(folder.endsWith("_js") ? [`../${name}`] : []),
   ];
   for (const stem of stems) {

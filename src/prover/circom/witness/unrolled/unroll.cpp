@@ -464,7 +464,8 @@ class Unroller {
       ++next_;
       return log_text(function, read_register(i.to + 1));
     }
-    // The function copies a number for the log. Early versions copy only its limbs, and a symbol has none.
+    // This call copies the argument of log(). Programs of circom 2.0.3 copy only its limbs, which
+    // would lose a value that depends on the inputs, so the argument is read directly.
     if (calls(after, Import::show_shared_memory) &&
         code_.functions[function].type.parameters == 1) {
       ++next_;
